@@ -3,7 +3,7 @@
  * not valid, and the confidence that the valid ones justify. Updated row by row, so that the memory
  * depends only on the number of failures.
  */
-import { confidenceSentence } from './confidence.ts';
+import { confidenceSentence } from '../core/findings/confidence.ts';
 import type { CoverageSummary } from '../runtimes/coverage/summary.ts';
 import { runsPlanned, type CampaignSpec } from './campaign.ts';
 import { isWarningKind } from './fingerprint.ts';

@@ -3,6 +3,7 @@
  * evidence: only a run can show that they suffice.
  */
 import { fields } from '../core/data/fields.ts';
+import { spanOfFinding } from '../core/findings/finding-span.ts';
 import { type Finding, lastEntryOf } from '../core/findings/verdict.ts';
 import type { Entry } from '../core/history/entry.ts';
 import { withLastingStep } from '../core/history/lasting-step.ts';
@@ -32,7 +33,7 @@ const overlappingMax = 4;
 /** `marks` are the entries of phases and nemeses, from the history of the finding's cluster. */
 export function suspectsOf(finding: Finding, marks: readonly Entry[]): Suspects {
   const spans = stepSpans(marks);
-  const named = spans.find(({ id }) => id === finding.step);
+  const named = spanOfFinding(finding, spans);
   const span = finding.isStepSuspected ? undefined : named;
   const seenAt = indexOfSymptom(finding, marks, span);
   const all = spans.length === 0 ? faultCausesIn(marks) : spans.slice(1).flatMap(causesOfStep);

@@ -2,7 +2,7 @@
  * The output after one or several runs: a row for each run, the number of runs by verdict, and the
  * confidence that they justify.
  */
-import { confidenceSentence } from '../campaign/confidence.ts';
+import { confidenceSentence } from '../core/findings/confidence.ts';
 import { verdictWords } from '../report/text/judged-run.ts';
 import { verdictColours } from '../report/text/terminal.ts';
 import type { RunResult } from '../run/run.ts';

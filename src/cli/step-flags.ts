@@ -1,6 +1,7 @@
-/** `--only` and `--skip`, which stand for the options that select the steps of a sweep. */
+/** The flags that stand for the options that select and repeat the steps of a sweep. */
 import { Flags } from '@oclif/core';
 import { usageError } from '../core/errors.ts';
+import { sweepTries } from '../core/model/sweep-tries.ts';
 
 export const stepFlags = {
   only: Flags.string({
@@ -16,19 +17,28 @@ export const stepFlags = {
     multiple: true,
     multipleNonGreedy: true,
   }),
+  tries: Flags.string({
+    helpValue: '100',
+    summary:
+      'repeat the steps of --only or --scenario until one fails, or this many tries have passed [once]',
+  }),
 };
+
+interface StepFlags {
+  readonly only: readonly string[] | undefined;
+  readonly skip: readonly string[] | undefined;
+  readonly tries: string | undefined;
+}
 
 type Options = Readonly<Record<string, string>>;
 
 /** `--skip` adds to a configured list, which may protect the system from a fault. */
-export function stepOptions(
-  { only, skip }: Readonly<Record<keyof typeof stepFlags, readonly string[] | undefined>>,
-  configured: Options,
-): Options {
+export function stepOptions({ only, skip, tries }: StepFlags, configured: Options): Options {
   const skipped = configured['sweep.skip']?.split(',') ?? [];
   return {
     ...(only && { 'sweep.only': listOf('--only', only) }),
     ...(skip && { 'sweep.skip': listOf('--skip', [...skipped, ...skip]) }),
+    ...(tries !== undefined && { [sweepTries]: tries }),
   };
 }
 

@@ -9,6 +9,7 @@ import { spanAt, type StepSpan, stepSpans } from '../core/history/sweep-spans.ts
 import { withLastingStep } from '../core/history/lasting-step.ts';
 import type { CheckInput } from '../core/seams/checker.ts';
 import { brokenAtNs } from '../core/findings/event-evidence.ts';
+import { spanOfFinding } from '../core/findings/finding-span.ts';
 import { firstWitnessOf } from '../core/findings/revealing-entry.ts';
 import { isCalm } from '../core/findings/sweep-table.ts';
 import { type Entry, type History, isNemesis } from '../core/history/entry.ts';
@@ -88,8 +89,8 @@ function spanOfLateResponse(
 }
 
 /** The part of the history that the finding's step covers; undefined if it has no step. */
-export const stepOf = ({ step }: Finding, { history }: CheckInput): StepSpan | undefined =>
-  step === undefined ? undefined : stepSpans(marksIn(history)).find(({ id }) => id === step);
+export const stepOf = (finding: Finding, { history }: CheckInput): StepSpan | undefined =>
+  finding.step === undefined ? undefined : spanOfFinding(finding, stepSpans(marksIn(history)));
 
 /**
  * The faults that began in the finding's step, or in an earlier one that left its fault active. All

@@ -30,6 +30,7 @@ import { reportPatterns } from './patterns.ts';
 import { timelineEvents } from './timeline-events.ts';
 import { repeatsExactly, shrinkCommandOf } from './text/command-labels.ts';
 import { present } from '../core/data/present.ts';
+import { triesText } from './wording/tries-text.ts';
 
 export function makeReport(run: RunOnDisk): Report {
   const { plan, verdict, history } = run;
@@ -70,7 +71,7 @@ export function makeReport(run: RunOnDisk): Report {
     recheck: textOfLine(verdict.recheck),
     shrink: textOfMaybe(shrinkCommandOf(run)),
     repeatsExactly: repeatsExactly(plan),
-    ...present({ briefs: run.briefs, clusters: run.clusters }),
+    ...present({ briefs: run.briefs, clusters: run.clusters, tries: triesText(verdict) }),
     counts: verdict.counts,
     ...coverageFields(verdict),
     recoveryBoundSeconds: plan.recoveryBoundSeconds,

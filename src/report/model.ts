@@ -48,6 +48,8 @@ export interface Report {
   readonly sweep?: readonly StepResult[];
   /** How many of the points and crash states that a cluster's sweep saw it has tried. */
   readonly sweepPoints?: PointCounts;
+  /** For a sweep with `--tries`: how often it tried, and what that shows. */
+  readonly tries?: string;
   readonly promises?: readonly PromiseResult[];
   /** Only for a run of `dsp explore`. */
   readonly exploration?: ShownExploration | undefined;

@@ -10,6 +10,7 @@ import type { Goal } from '../core/model/assertions.ts';
 import type { Coverage, TrafficCoverage, UntestedSubject } from '../core/model/explore.ts';
 import type { ShardResult } from '../core/model/shard.ts';
 import type { Handover } from '../core/model/sweep-handover.ts';
+import type { SweepTries } from '../core/model/sweep-tries.ts';
 
 /** The contents of a run's `verdict.json`. */
 export interface VerdictFile {
@@ -55,6 +56,8 @@ export interface VerdictFile {
   readonly sweepFacts?: SweepFacts;
   /** Only for a sweep of several clusters. A `cluster` of 1 refers to the first. */
   readonly clusters?: readonly ClusterSummary[];
+  /** Only for a sweep with `--tries`. */
+  readonly tries?: SweepTries;
   /** The coverage of `dsp explore`; absent for other runs. */
   readonly exploration?: ExplorationSummary;
   /** The nodes' assertions that should hold at least once in a campaign; absent for none. */

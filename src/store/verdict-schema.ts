@@ -171,6 +171,9 @@ const stepAudit = object({
   promoted: text.exactOptional(),
 });
 
+const tryCounts = { tested: count, untested: count };
+const sweepTries = object({ ...tryCounts, wanted: count, steps: stringList, clusters: count });
+
 const sweepStep = object({
   id: text,
   fault: text,
@@ -184,6 +187,7 @@ const sweepStep = object({
   cause: oneOf(...omissionCauses).exactOptional(),
   after: text.exactOptional(),
   attempts: count.exactOptional(),
+  tries: object(tryCounts).exactOptional(),
   promises: stringList.exactOptional(),
   slowRecovery: object({ seconds: z.number('a number'), nodes: stringList }).exactOptional(),
   cluster: count.exactOptional(),
@@ -295,6 +299,7 @@ export const verdictSchema: z.ZodType<VerdictFile> = object({
   promises: promiseResultsSchema.exactOptional(),
   build: stringList.exactOptional(),
   sweepPoints: pointCounts.exactOptional(),
+  tries: sweepTries.exactOptional(),
   shard: shardResult.exactOptional(),
   sweepFacts: sweepFacts.exactOptional(),
   clusters: z.array(object(verdictFields), 'a list of clusters').exactOptional(),

@@ -10,6 +10,7 @@ import { present } from '../core/data/present.ts';
 import { failsRead } from '../core/faults/fault-families.ts';
 import { faultTimeline } from '../core/faults/timeline.ts';
 import { isClient, type Entry } from '../core/history/entry.ts';
+import { roundsOf } from '../core/model/sweep-tries.ts';
 import { calmStep, type SweepStep } from '../core/model/sweep.ts';
 import { excusesFailedReads } from '../run/clusters/cluster-turn.ts';
 import type { ActiveRun } from '../run/phases/active-run.ts';
@@ -21,10 +22,12 @@ import { plannedSteps } from './planner/plan-steps.ts';
 import { promisesAtRisk } from './planner/promises-at-risk.ts';
 import { shareOf } from './planner/share.ts';
 import { uncoveredBy } from './planner/uncovered.ts';
+import { Rounds } from './rounds.ts';
 import type { SweepState } from './state.ts';
 import { nemesesOf } from './step-spec.ts';
 import type { SelectedSteps, Step } from './step.ts';
 import { learnFromLateFailover } from './steps/failover.ts';
+import { TriedStates } from './steps/points/tried-states.ts';
 import type { Subject } from './subject.ts';
 import type { StepRecovery } from './timings.ts';
 
@@ -38,6 +41,7 @@ export class SweepRunner {
   readonly #controls: StepControls;
   #left: Step[] = [];
   #outlook: Outlook | undefined;
+  #rounds: Rounds | undefined;
   /** The entries of nemeses and phases in the current attempt. */
   #marks: Entry[] = [];
 
@@ -61,6 +65,7 @@ export class SweepRunner {
     await this.#plan();
     while (!ending.aborted) {
       this.#extend(await this.#subject.furtherSteps?.(this.#left));
+      if (this.#left.length === 0) this.#beginRound();
       if (this.#left.length === 0) break;
       if (this.#run.endSteps?.aborted) {
         state.note('sweep-stopped', null);
@@ -100,6 +105,7 @@ export class SweepRunner {
     ]);
     const due = (share?.stepsToRun(steps) ?? steps).filter(({ name }) => !covered.has(name.id));
     this.#left = [...due, ...inherited];
+    this.#rounds = new Rounds(due, roundsOf(plan), this.#state);
     this.#outlook = new Outlook(catalogue, system, { planned: steps, own: this.#left }, share);
     this.#state.note('sweep-planned', {
       ...facts,
@@ -107,6 +113,13 @@ export class SweepRunner {
       notTried: [...notTried, ...facts.notTried, ...uncoveredBy(catalogue, system)],
       ...present({ shard: share?.divided(steps) }),
     });
+  }
+
+  #beginRound(): void {
+    this.#left = [...this.#rounds!.next()];
+    // Otherwise a step at a point would leave out the states of the earlier rounds.
+    if (this.#left.length > 0)
+      this.#controls.triedStates = new TriedStates(this.#controls.environment.depth);
   }
 
   #extend({ steps, notTried }: SelectedSteps = { steps: [], notTried: [] }): void {
@@ -117,6 +130,9 @@ export class SweepRunner {
 
   async #runStep(step: Step): Promise<void> {
     const { id } = step.name;
+    const rounds = this.#rounds!;
+    // It seeds the step's random choices, which must differ between rounds.
+    const label = rounds.current === 1 ? id : `${id}/round ${rounds.current}`;
     this.#state.isStepExcused = failsRead(step.name) && excusesFailedReads(this.#run.plan);
     this.#state.note('sweep-step', {
       ...step.name,
@@ -124,16 +140,17 @@ export class SweepRunner {
     });
     this.#run.interpreter.showStep({
       name: id,
-      workLeft: this.#outlook!.workFrom(step, this.#left),
+      workLeft: this.#outlook!.workFrom(step, [...this.#left, ...rounds.laterSteps]),
     });
     this.#subject.beginStep(step, this.#left[0]);
 
     for (let attempt = 1; ; attempt++) {
       this.#marks = [];
-      this.#controls.beginStep(attempt === 1 ? id : `${id}#${attempt}`, nemesesOf(step));
+      this.#controls.beginStep(attempt === 1 ? label : `${label}#${attempt}`, nemesesOf(step));
       await this.#subject.provoke(step);
       const recovery = await this.#recover(step);
       const isRetried = attempt < this.#attemptsOf(step) && this.#mayReachNextTime();
+      if (!isRetried && this.#hasMissed()) rounds.noteMiss();
       if (isRetried) await this.#subject.beforeRetry?.();
       if (!isRetried || !this.#state.mayContinue()) return this.#endStep(step, recovery, attempt);
     }
@@ -145,8 +162,13 @@ export class SweepRunner {
   }
 
   #mayReachNextTime(): boolean {
-    const { missed, isFinal } = this.#controls.record;
+    const { isFinal } = this.#controls.record;
     if (isFinal || !this.#state.mayContinue() || this.#state.needsFreshCluster()) return false;
+    return this.#hasMissed();
+  }
+
+  #hasMissed(): boolean {
+    const { missed } = this.#controls.record;
     const faults = faultTimeline(this.#marks);
     const hasHit = faults.some(
       ({ outcome, miss }) => outcome === 'installed' && miss === undefined,

@@ -16,13 +16,14 @@ import { leftoverTypes } from '../../core/model/sweep.ts';
 import { exploreDetailsOf } from '../../core/findings/explore.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { type ModeName, modeNameOf, trafficOf } from '../../core/model/mode-traits.ts';
+import { roundsOf, triesOf, withRounds } from '../../core/model/sweep-tries.ts';
 import { judgeRun } from '../../run/verdict/judge.ts';
 import { readHistory } from '../../store/read-history.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
 import { checkPlan } from '../../run/plan/plan.ts';
 import { readVerdict } from '../../store/read-run.ts';
 import { hasVerdict } from '../../store/run-folder.ts';
-import { clusterFolder } from '../../store/clusters.ts';
+import { clusterFolder, readOwnPlan } from '../../store/clusters.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import { openWorker } from '../workers/worker.ts';
 import { locateFailure, type FailureEvidence } from './evidence.ts';
@@ -80,8 +81,21 @@ export async function failedRun(folder: string, plan: Plan, chosen?: Finding): P
       .filter((check) => check.findings.some((finding) => isFindingOf(failure, finding)))
       .map(({ checker }) => checker)
       .join() === effectsChecker;
-  const start = startingPoints[modeNameOf(plan)]({ folder, plan, history, findings, chosen });
-  return { failure, needsSweep, ...start };
+  const recorded = {
+    folder,
+    plan: planOfCluster(folder, plan, cluster),
+    history,
+    findings,
+    chosen,
+  };
+  return { failure, needsSweep, ...startingPoints[modeNameOf(plan)](recorded) };
+}
+
+/** Each cluster of a sweep with tries has its own seed and number of rounds. */
+function planOfCluster(folder: string, whole: Plan, cluster: number | undefined): Plan {
+  if (triesOf(whole) === undefined) return whole;
+  const own = readOwnPlan(clusterFolder(folder, cluster));
+  return withRounds({ ...whole, seed: own.seed }, roundsOf(own));
 }
 
 /** Throws a usage error if the run did not fail. */

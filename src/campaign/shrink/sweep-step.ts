@@ -2,6 +2,7 @@
  * Reduces a failed sweep to the step that failed. A sweep is a run that tests one fault after
  * another. Its history has a mark, an entry of `phaseProcess`, at the start of each step.
  */
+import { spanOfFinding } from '../../core/findings/finding-span.ts';
 import { type Entry, isNemesis, phaseProcess } from '../../core/history/entry.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { withLastingStep } from '../../core/history/lasting-step.ts';
@@ -25,7 +26,7 @@ export function stepsToRepeat(
 ): string[] | undefined {
   if (finding?.step === undefined || finding.isStepSuspected) return undefined;
   const spans = stepSpans(marks);
-  const span = spans.find(({ id }) => id === finding.step);
+  const span = spanOfFinding(finding, spans);
   return span ? withLastingStep(span, spans).map(({ id }) => id) : [finding.step];
 }
 

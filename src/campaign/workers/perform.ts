@@ -2,6 +2,7 @@
 import { childrenCpuSeconds } from './children-cpu.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { present } from '../../core/data/present.ts';
+import { triesOf } from '../../core/model/sweep-tries.ts';
 import { takeCounts } from '../../runtimes/coverage/session.ts';
 import { type Definitions, definitionsFor } from '../../run/plan/definitions.ts';
 import { runPlan } from '../../run/run.ts';
@@ -36,7 +37,9 @@ export async function perform(task: Task, stops: StopSignals): Promise<TaskResul
     onViolation: () => {},
     onCollision: ({ message }: Error) => void collisions.push(message),
   };
-  const { verdict, folder, coverage } = await (task.mode === 'simulate'
+  // Tries need several clusters, and only a run with a folder has those.
+  const isInMemory = task.mode === 'simulate' && triesOf(task.plan) === undefined;
+  const { verdict, folder, coverage } = await (isInMemory
     ? simulated(task, definitions, stops)
     : runInFolder(task, definitions, { ...stops, ...watchers }));
   // V8's coverage counters keep running. If this task does not report them, reset them, so that its

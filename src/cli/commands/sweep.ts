@@ -17,7 +17,7 @@ const ownSummaries = {
   'operation-timeout-ms': 'how long a client waits for a response [automatic]',
 };
 
-const { only, skip, depth, ...otherFlags } = Test.flags;
+const { only, skip, tries, depth, ...otherFlags } = Test.flags;
 const sharedFlags = Object.fromEntries(
   Object.entries(otherFlags).filter(([name]) => !randomFaultFlags.has(name)),
 ) as typeof otherFlags;
@@ -33,6 +33,7 @@ export class Sweep extends DspCommand {
     'dsp sweep --list',
     'dsp sweep --depth first',
     'dsp sweep --only kill:leader,partition:halves',
+    'dsp sweep --only kill:leader --tries 100',
     'dsp sweep --skip power-loss --keep-going',
     'dsp sweep --jobs 4',
     'dsp sweep --shard 2/4',
@@ -40,6 +41,7 @@ export class Sweep extends DspCommand {
   static override flags = {
     only,
     skip,
+    tries,
     list: Flags.boolean({
       summary: 'print the steps and start nothing',
       exclusive: ['dry-run', 'json'],

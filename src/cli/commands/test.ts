@@ -208,6 +208,8 @@ function refuseFlagsOfSweeps(flags: TestFlags): void {
   if (flags.depth) throw usageError('--depth: only a sweep has a depth', 'dsp sweep');
   if (flags['keep-going'])
     throw usageError('--keep-going: only a sweep has steps to continue with', 'dsp sweep');
+  if (flags.tries !== undefined)
+    throw usageError('--tries: only a sweep has steps to repeat', '--repeat repeats a whole run');
   if (flags.only ?? flags.skip)
     throw usageError(
       `${flags.only ? '--only' : '--skip'}: only a sweep has steps to select`,

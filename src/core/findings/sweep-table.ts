@@ -3,6 +3,7 @@
  * share for them.
  */
 import { diskCalls } from '../faults/crash-point.ts';
+import type { TryCounts } from '../model/sweep-tries.ts';
 import type {
   OmissionCause,
   StepAudit,
@@ -40,6 +41,8 @@ export interface StepResult extends SweepStep {
   readonly promises?: readonly string[];
   /** Present if it was tried more than once. */
   readonly attempts?: number;
+  /** Present if the sweep repeats its steps. Requests add up, and the rest is of the worst try. */
+  readonly tries?: TryCounts;
   readonly slowRecovery?: NonNullable<SweepMarks['sweep-step-ended']['slowRecovery']>;
   /** In a sweep of several clusters, the one in which it ran, from 1. */
   readonly cluster?: number;
@@ -57,7 +60,7 @@ export interface StepResult extends SweepStep {
   readonly audit?: StepAudit;
   /** For a step at a crash point. */
   readonly states?: StepStates;
-  /** The command that runs only this step. */
+  /** The command that runs only this step. After a violation it has tries, and suspect steps. */
   readonly replay?: string;
 }
 
@@ -151,11 +154,16 @@ export const notTriedOf = (steps: readonly StepResult[]): StepResult[] =>
 export const notTriedText = ({ fault, target, why }: Omit<StepResult, 'outcome'>): string =>
   `${fault}${target === '' ? '' : ` (${target})`}: ${why}`;
 
+export const stepOfFinding = (
+  steps: readonly StepResult[] | undefined,
+  finding: { readonly step?: string | undefined } | undefined,
+): StepResult | undefined => steps?.find(({ id }) => id === finding?.step);
+
 /** The command that repeats the step of a finding. */
 export const stepCommand = (
   steps: readonly StepResult[] | undefined,
   finding: { readonly step?: string | undefined } | undefined,
-): string | undefined => steps?.find(({ id }) => id === finding?.step)?.replay;
+): string | undefined => stepOfFinding(steps, finding)?.replay;
 
 /** Tables leave out the steps that did not run, and only count them. */
 export const stepsThatRan = (steps: readonly StepResult[]): StepResult[] =>

@@ -4,5 +4,6 @@ import { type StepSpan, sweepMarks } from './sweep-spans.ts';
 /** The step, preceded by the one whose fault was still active during it, if there is one. */
 export function withLastingStep(span: StepSpan, spans: readonly StepSpan[]): StepSpan[] {
   const after = sweepMarks(span.marks, 'sweep-step')[0]?.after;
-  return [...spans.filter(({ id, from }) => id === after && from < span.from), span];
+  const lasting = spans.findLast(({ id, from }) => id === after && from < span.from);
+  return lasting ? [lasting, span] : [span];
 }

@@ -105,7 +105,14 @@ test('a logged panic gets the crash before the exit of its node, and none withou
   const history = historyOf([step, ...crash('torn'), exit, ...crash('zeros')]);
   const evidenceAt = (node: string) =>
     diskEvidenceOfLine(
-      { step: step.value.id, details: { node } },
+      {
+        type: 'log-pattern',
+        kind: 'liveness',
+        summary: 'a panic',
+        entries: [],
+        step: step.value.id,
+        details: { node },
+      },
       diskFaultsIn(history.entries),
       history,
     );

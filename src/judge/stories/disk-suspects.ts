@@ -14,6 +14,7 @@ import type { NodeId } from '../../core/model/ids.ts';
 import { crashKinds } from '../../core/faults/crash-point.ts';
 import { allKept } from '../../core/faults/crash-state.ts';
 import type { DiskEvidence, DiskFault } from '../../core/findings/disk-evidence.ts';
+import { spanOfFinding } from '../../core/findings/finding-span.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { eachEntry, marksIn } from '../../core/history/entry-columns.ts';
 import type { History, ProcessId } from '../../core/history/entry.ts';
@@ -55,14 +56,14 @@ export function diskEvidenceOf(
 
 /** A logged panic has no time. If its node exited in the same step, that exit stands for it. */
 export function diskEvidenceOfLine(
-  finding: Pick<Finding, 'step' | 'details'>,
+  finding: Finding,
   faults: readonly DiskFault[],
   history: History,
 ): DiskEvidence | undefined {
   const { node } = fields(finding.details);
-  const exit = stepSpans(marksIn(history))
-    .find(({ id }) => id === finding.step)
-    ?.marks.find(({ f, value }) => f === nodeExited && fields(value)['node'] === node);
+  const exit = spanOfFinding(finding, stepSpans(marksIn(history)))?.marks.find(
+    ({ f, value }) => f === nodeExited && fields(value)['node'] === node,
+  );
   const nodes = [node as NodeId];
   return (
     exit &&

@@ -1,5 +1,6 @@
 /** Puts the suspect faults, the elections and exits among them, and the symptom in order. */
 import type { Fault } from '../../core/faults/timeline.ts';
+import { spanOfFinding } from '../../core/findings/finding-span.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { stepSpans } from '../../core/history/sweep-spans.ts';
 import type { ClusterRecord } from './cluster-record.ts';
@@ -49,17 +50,17 @@ export function courseOfEvents(
 }
 
 export function courseNotes(
-  { step }: Finding,
+  finding: Finding,
   symptom: Symptom,
   suspects: readonly Fault[],
   cluster: ClusterRecord,
 ): string[] {
   const { length } = faultsBefore(symptom, cluster);
   if (length === 0) return ['No crash, partition or other planned fault came before this.'];
-  const ended = stepSpans(cluster.marks).find(({ id }) => id === step)?.ended;
+  const ended = spanOfFinding(finding, stepSpans(cluster.marks))?.ended;
   const observed = ended?.observed ?? ended?.missed;
   return [
-    ...purposeNotes(step),
+    ...purposeNotes(finding.step),
     ...(typeof observed === 'string' ? [`The test observed: ${observed}.`] : []),
     ...(length > suspects.length
       ? [`Of ${length} faults up to then, only the likeliest causes are listed.`]

@@ -10,6 +10,7 @@ import { nsPerMs } from '../../core/time.ts';
 import type { ClusterRecord } from './cluster-record.ts';
 import type { Symptom } from './symptom.ts';
 import { effectsIn } from '../../core/faults/fault-effect.ts';
+import { spanOfFinding } from '../../core/findings/finding-span.ts';
 
 const faultsMax = 6;
 /** Faults that are only nearby fill the list up to this length. */
@@ -24,7 +25,7 @@ export function suspectFaults(finding: Finding, symptom: Symptom, cluster: Clust
   );
   const activeAt = (timeNs: number): Fault[] =>
     latestFirst.filter((fault) => tookEffectNs(fault) <= timeNs && timeNs < endOf(fault));
-  const span = stepSpans(cluster.marks).find(({ id }) => id === finding.step);
+  const span = spanOfFinding(finding, stepSpans(cluster.marks));
   const inStep = latestFirst.filter(({ start }) => span && start.invoke.index >= span.from);
   const between = earlier.filter((fault) => endOf(fault) > symptom.fromNs);
   const lastCrash = latestFirst

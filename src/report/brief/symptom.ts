@@ -1,6 +1,7 @@
 /** Locates a finding: when and where it showed, and the few operations that prove it. */
 import { fields } from '../../core/data/fields.ts';
 import { ownFieldsOf, tracedEvidence } from '../../core/findings/event-evidence.ts';
+import { spanOfFinding } from '../../core/findings/finding-span.ts';
 import { revealingEntryOf } from '../../core/findings/revealing-entry.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import type { Entry } from '../../core/history/entry.ts';
@@ -115,14 +116,10 @@ function ofLogLine({ details }: Finding, cluster: ClusterRecord): Symptom | unde
 }
 
 /** Falls back on a stated period, a cited mark, or the end of the finding's step. */
-function ofPeriod(
-  { details, entries, step }: Finding,
-  { marks }: ClusterRecord,
-): Symptom | undefined {
+function ofPeriod(finding: Finding, { marks }: ClusterRecord): Symptom | undefined {
+  const { details, entries } = finding;
   const { fromNs, toNs, node, markIndex = entries[0] } = fields(details);
-  const stepEnd = stepSpans(marks)
-    .find(({ id }) => id === step)
-    ?.marks.at(-1);
+  const stepEnd = spanOfFinding(finding, stepSpans(marks))?.marks.at(-1);
   const mark = marks.find(({ index }) => index === markIndex) ?? stepEnd;
   const timeNs = typeof toNs === 'number' ? toNs : mark?.timeNs;
   if (timeNs === undefined) return undefined;

@@ -13,7 +13,7 @@ import { el } from './dom.ts';
 import { countWithNoun, formatCount, formatDuration } from './format.ts';
 import { leadingFinding, story } from './story.ts';
 import { verdictSign } from './verdict-sign.ts';
-import { stepCommand } from '../../core/findings/sweep-table.ts';
+import { stepOfFinding } from '../../core/findings/sweep-table.ts';
 import { stepRemedy } from '../../core/findings/sweep-account.ts';
 import { overview, overviewLine } from './overview/overview.ts';
 import { explorationRemarks } from './exploration.ts';
@@ -49,6 +49,9 @@ export function banner(context: Context): HTMLElement {
       : el('p', {}, verdict.error),
     verdict.hint === undefined ? undefined : el('p', { class: 'hint' }, verdict.hint),
     ...unreadNotes(report).map((text) => el('p', { class: 'hint unread' }, `Note: ${text}`)),
+    report.tries === undefined
+      ? undefined
+      : el('p', { class: 'tries' }, el('strong', {}, 'Tries: '), report.tries),
     remedy && el('p', {}, el('strong', {}, 'Next: '), remedy.summary),
     ...(hasFailed ? [overviewLine(report)] : [warningsLink(report), overview(report)]),
     leading?.warning
@@ -65,7 +68,7 @@ export function banner(context: Context): HTMLElement {
     el(
       'div',
       { class: 'commands' },
-      stepRow(report, stepCommand(report.sweep, leading)),
+      stepRow(stepOfFinding(report.sweep, leading)),
       commandRow(report.repeatsExactly ? repeatLabel : 'Try again', report.replay),
       commandRow('Shrink', report.shrink),
       commandRow('Re-check', report.recheck),

@@ -1,6 +1,6 @@
 /** A button that copies a string to the clipboard, and a row that shows a command with one. */
 import { el } from './dom.ts';
-import type { Report } from '../model.ts';
+import type { StepResult } from '../../core/findings/sweep-table.ts';
 
 /**
  * If the browser denies clipboard access, as it may for local files, the button selects the text in
@@ -34,8 +34,6 @@ export function commandRow(label: string, text: string | undefined): HTMLElement
   );
 }
 
-/** On real processes, a step's command may well pass. */
-export const stepRow = (
-  { repeatsExactly }: Report,
-  command: string | undefined,
-): HTMLElement | undefined => commandRow(repeatsExactly ? 'This step' : 'Try step', command);
+/** Only the command of a failed step has tries. */
+export const stepRow = (step: StepResult | undefined): HTMLElement | undefined =>
+  commandRow(step?.outcome === 'violation' ? 'Try step' : 'This step', step?.replay);

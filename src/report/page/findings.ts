@@ -14,7 +14,7 @@ import { periodsFigure } from './periods.ts';
 import { spaceTimeFigure } from './space-time/figure.ts';
 import { leadingFinding, logLines, story } from './story.ts';
 import { transactionsFigure } from './transactions/figure.ts';
-import { stepCommand } from '../../core/findings/sweep-table.ts';
+import { stepOfFinding } from '../../core/findings/sweep-table.ts';
 import { stepRow } from './copy.ts';
 import { eventTable } from './event-table.ts';
 
@@ -79,7 +79,7 @@ function findingButton(context: Context, finding: ReportFinding, i: number): HTM
 
 const evidenceOf = (context: Context, finding: ReportFinding): (HTMLElement | undefined)[] => [
   ...(finding === leadingFinding(context.report) ? [] : story(context, finding)),
-  stepRow(context.report, stepCommand(context.report.sweep, finding)),
+  stepRow(stepOfFinding(context.report.sweep, finding)),
   drawingOf(context, finding),
   drawsAllOperations(finding) ? undefined : operationList(context, finding),
   logLines(finding),

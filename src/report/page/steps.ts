@@ -100,7 +100,7 @@ function stepItem(report: Report, { id, status, row }: CountedStep): HTMLElement
       labelled('States', row.states && stateNamesText(row.states)),
       labelled('Observed', row.observed),
       labelled('Read', row.audit && auditText(row.audit)),
-      stepRow(report, row.replay),
+      stepRow(row),
     ),
   );
 }

@@ -35,6 +35,7 @@ import { eventLines } from './pattern-lines.ts';
 import { patternPagePath } from './pattern-results.ts';
 import { promisesMarkdown } from './promise-lines.ts';
 import { setUpMarkdown } from './set-up-lines.ts';
+import { triesMarkdown } from './sweep-lines.ts';
 
 /** `briefs` must not be empty. `run` and `setUp` must be free of local paths. */
 export function bugReportMarkdown(
@@ -47,6 +48,7 @@ export function bugReportMarkdown(
   return withinIssueLimit([
     `## ❌ ${markdownLine(`${run.plan.system}: ${headline}`)}`,
     ...(rest.length > 0 ? [markdownLine(rest.join(' '))] : []),
+    ...triesMarkdown(run.verdict),
     ...findingMarkdown(run, first),
     ...promisesMarkdown(run.verdict),
     ...setUpMarkdown(run, setUp),
@@ -152,6 +154,14 @@ function commandsMarkdown(
   ];
   const original =
     isOriginal && command !== undefined ? script.join('\n\n') : codeBlock(verdict.replay, 'sh');
+  const step = stepCommand(verdict.sweep, finding);
+  const tryStep =
+    step === undefined || step === verdict.replay
+      ? []
+      : [
+          'To check a fix, run this before and after it. It stops at the first violation:',
+          codeBlock(step, 'sh'),
+        ];
   if (rate !== undefined)
     return [
       '### How to reproduce it',
@@ -165,18 +175,15 @@ function commandsMarkdown(
       '### How to reproduce it',
       'The run was simulated, so this repeats it exactly:',
       original,
+      ...tryStep,
     ];
-  const step = stepCommand(verdict.sweep, finding);
-  const shorter =
-    script.length === 0 && step !== undefined && step !== verdict.replay
-      ? [codeBlock(step, 'sh')]
-      : script;
   return [
     '### What to try',
     'This command found the failure. Timing differs between runs, so it may pass next time:',
     original,
-    ...(shorter.length > 0 && !isOriginal
-      ? ['This shorter test has not yet been seen to fail:', ...shorter]
+    ...tryStep,
+    ...(script.length > 0 && !isOriginal
+      ? ['This shorter test has not yet been seen to fail:', ...script]
       : []),
     "`npx dsp shrink` on the test's results searches for steps that fail again, and measures how often.",
   ];

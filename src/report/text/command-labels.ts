@@ -29,7 +29,7 @@ export function findingCommands(
     return { repeat: command, measured: `it ${rate}` };
   const step = stepCommand(verdict.sweep, finding);
   if (step === undefined || step === verdict.replay) return whole;
-  return { [repeatsExactly(plan) ? 'this step' : 'try step']: step, ...whole };
+  return { 'try step': step, ...whole };
 }
 
 /**

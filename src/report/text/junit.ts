@@ -6,6 +6,7 @@
  * that a test could not be carried out. `unknown` is not reported as `skipped`, because CI counts
  * that as passed, and a run that proved nothing must block a release too.
  */
+import { present } from '../../core/data/present.ts';
 import { distinctFindings, stepsShowing } from '../../core/findings/distinct-findings.ts';
 import { promiseLabel, promiseOutcome } from '../../core/findings/promise-results.ts';
 import {
@@ -17,6 +18,8 @@ import {
 import { describeVerdict, severityOf, type CheckResult } from '../../core/findings/verdict.ts';
 import { withoutFloods } from '../../core/text/floods.ts';
 import { visibleLine } from '../../core/text/visible-text.ts';
+import { resultText } from '../wording/step-text.ts';
+import { triesText } from '../wording/tries-text.ts';
 import { commandsWithShrink, labelledCommand } from './command-labels.ts';
 import { shownExploration } from './exploration.ts';
 import { adviceLines, coverageRows, tableLines, trialLines } from './explore-lines.ts';
@@ -53,6 +56,7 @@ function suiteOf(run: JudgedRun, gate?: JunitGate): Suite {
       replay: verdict.replay,
       recheck: verdict.recheck,
       ...(coverage && { coverage }),
+      ...present({ tries: triesText(verdict) }),
       ...Object.fromEntries(
         patternResults(verdict.checks).map((each) => [`pattern.${each.name}`, patternText(each)]),
       ),
@@ -151,7 +155,8 @@ function caseOfStep(
   gate?: JunitGate,
 ): Case {
   const base = { name: `step ${id}`, seconds: 0, type: status, message: '', text: '' };
-  if (status === 'passed') return { ...base, outcome: 'passed' };
+  if (status === 'passed')
+    return { ...base, outcome: 'passed', ...(verdict.tries && { output: resultText(row) }) };
   if (status !== 'failed')
     return { ...base, outcome: 'skipped', message: `${statusText(row)}: ${reasonOf(row)}` };
   const failed = verdict.checks

@@ -34,7 +34,7 @@ import {
 import { patternsMarkdown } from './pattern-lines.ts';
 import { promisesMarkdown } from './promise-lines.ts';
 import { setUpMarkdown } from './set-up-lines.ts';
-import { sweepMarkdown } from './sweep-lines.ts';
+import { sweepMarkdown, triesMarkdown } from './sweep-lines.ts';
 
 const findingsMax = 10;
 export const signs = { valid: '✅', invalid: '❌', unknown: '❔', error: '⚠️' } as const;
@@ -69,6 +69,7 @@ function overviewMarkdown(run: JudgedRun, setUp?: TestedSetUp): string {
   return withinIssueLimit([
     `## ${markdownText(title)}`,
     ...headlineLines(verdict.summary, verdict).map(markdownText),
+    ...triesMarkdown(verdict),
     ...failure(verdict),
     ...explanationOf(verdict).flatMap(linesOf).map(markdownLine),
     ...(verdict.exploration ? explorationMarkdown(verdict) : loadMarkdown(run)),

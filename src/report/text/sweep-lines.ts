@@ -27,6 +27,8 @@ import {
 } from '../../core/findings/sweep-table.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { sweepKeepGoing } from '../../core/model/sweep.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
+import { triesText } from '../wording/tries-text.ts';
 import { codeBlock, markdownTable, markdownText } from './markdown.ts';
 import { cutToWidth, widthOf, wrapAtWords } from './wrap.ts';
 
@@ -202,6 +204,11 @@ export function sweepMarkdown(steps: readonly StepResult[]): string[] {
       withCommand(`${statusLabel(step)}: ${notTriedText(step)}`, step),
     ),
   ];
+}
+
+export function triesMarkdown(verdict: VerdictFile): string[] {
+  const text = triesText(verdict);
+  return text === undefined ? [] : [markdownText(`Tries: ${text}`)];
 }
 
 function scenarioMarkdown(steps: readonly StepResult[]): string[] {

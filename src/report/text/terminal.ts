@@ -42,6 +42,7 @@ import { sweepLines } from './sweep-lines.ts';
 import { wrapAtWords } from './wrap.ts';
 import { join } from 'node:path';
 import type { styleText } from 'node:util';
+import { triesText } from '../wording/tries-text.ts';
 
 /** Applies a style to text; returns it unchanged without colours. */
 export type Paint = (style: Parameters<typeof styleText>[0], text: string) => string;
@@ -174,6 +175,16 @@ function auditLines({ sweep = [] }: VerdictFile, columns: number): string[] {
 const tallyLines = ({ verdict, sweep }: VerdictFile, columns: number): string[] =>
   sweep && verdict !== 'valid' ? wrapAtWords(field('sweep', tallyOf(sweep), plain), columns) : [];
 
+export function triesRow(verdict: VerdictFile): Row | undefined {
+  const text = triesText(verdict);
+  return text === undefined ? undefined : ['tries', text];
+}
+
+function triesLines(verdict: VerdictFile, columns: number): string[] {
+  const row = triesRow(verdict);
+  return row ? wrapAtWords(field(...row, plain), columns) : [];
+}
+
 const pointLines = ({ sweepPoints }: VerdictFile, columns: number): string[] =>
   sweepPoints ? wrapAtWords(field('points', pointCountsText(sweepPoints), plain), columns) : [];
 
@@ -230,6 +241,7 @@ function openingLines(
     ...(intent.length > 0 ? ['', ...intent.map((text) => `  ${text}`)] : []),
     ...sweepLines(verdict.sweep ?? [], plan.options, paint, columns),
     ...tallyLines(verdict, columns),
+    ...triesLines(verdict, columns),
     ...pointLines(verdict, columns),
     ...promiseLines(verdict, columns),
     ...(noFaults ? [field(...noFaults, paint)] : []),

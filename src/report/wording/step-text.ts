@@ -8,7 +8,13 @@ export function resultText(step: StepResult): string {
   const warning = step.outcome === 'warning' ? ' with a warning' : '';
   const states = step.states ? `, ${stateShareText(step.states)} states tried` : '';
   const attempts = step.attempts === undefined ? '' : `, ${step.attempts} attempts`;
-  return statusText(step) + warning + states + attempts;
+  return statusText(step) + warning + states + (triesClause(step) ?? attempts);
+}
+
+function triesClause({ tries }: StepResult): string | undefined {
+  if (tries === undefined || tries.tested + tries.untested === 1) return undefined;
+  const { tested, untested } = tries;
+  return untested === 0 ? `, ${tested} tries` : `, ${tested} of ${tested + untested} tries counted`;
 }
 
 /** `Step kill:db: not tested: no traffic` */

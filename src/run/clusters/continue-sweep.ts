@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { keepsGoing, modeTraitsOf } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { triesOf } from '../../core/model/sweep-tries.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { clusterFolder, type JudgedCluster } from '../../store/clusters.ts';
 import { createIn, runFiles, writePlan, writeVerdict } from '../../store/run-folder.ts';
@@ -17,10 +18,12 @@ import { isBranch, sweepSettingsOf } from '../plan/sweep-settings.ts';
 import { workloadsLeft } from '../promises/needed-workloads.ts';
 import type { RunOptions } from '../run-options.ts';
 import { mergeVerdicts } from '../verdict/merge/merge-verdicts.ts';
+import { triesIn } from '../verdict/merge/tries.ts';
 import { withNewFirst } from '../verdict/new-first.ts';
 import type { Branch, Branches } from './branches.ts';
 import { planForWorkload } from './further-workloads.ts';
 import { planAfter, secondsOf } from './next-cluster.ts';
+import { planOfNextTries } from './next-tries.ts';
 
 type RunCluster = (
   plan: Plan,
@@ -44,7 +47,12 @@ export async function continueSweep(
     if (!keepsGoing(first.plan) && ofBranches.some(({ verdict }) => verdict.verdict === 'invalid'))
       return undefined;
     const started = clusters.filter((each) => !ofBranches.includes(each));
-    return planAfter(started) ?? planOfNextWorkload(started, options);
+    const mayTryAgain = clusters.every(({ verdict }) => !hasNewViolation(verdict, options));
+    return (
+      planAfter(started) ??
+      planOfNextWorkload(started, options) ??
+      (mayTryAgain ? planOfNextTries(started) : undefined)
+    );
   };
   const add = async (plan: Plan, branch?: Branch): Promise<void> => {
     const next = clusterFolder(folder, clusters.length + 1);
@@ -53,7 +61,7 @@ export async function continueSweep(
     clusters.push({ plan, verdict: await runCluster(plan, next, earlier, branch) });
   };
   const hasMore = first.verdict.sweepFacts?.handover ?? branches.unjudged[0] ?? nextPlan();
-  if (hasMore === undefined) return first.verdict;
+  if (hasMore === undefined && triesOf(first.plan) === undefined) return first.verdict;
   renameSync(join(folder, runFiles.verdict), join(folder, runFiles.clusterVerdict));
   for (;;) {
     const last = clusters.at(-1)!.verdict;
@@ -63,7 +71,7 @@ export async function continueSweep(
     if (plan === undefined || options.signal.aborted || mustStop) break;
     const reason = sweepSettingsOf(plan).continued
       ? shortened(last.summary, summaryLengthMax)
-      : `the first round with the workload ${plan.workload}`;
+      : purposeOf(plan, clusters);
     options.onWarning?.(`continuing on cluster ${clusters.length + 1}: ${reason}`);
     await add(plan);
   }
@@ -72,6 +80,13 @@ export async function continueSweep(
   const verdict = { ...merged, interrupted: merged.interrupted || isCutShort };
   writeVerdict(folder, verdict);
   return verdict;
+}
+
+function purposeOf(next: Plan, clusters: readonly JudgedCluster[]): string {
+  const tries = triesIn(clusters[0]!.plan, clusters);
+  return tries
+    ? `${tries.tested} of ${tries.wanted} tries are done`
+    : `the first round with the workload ${next.workload}`;
 }
 
 function planOfNextWorkload(
@@ -93,8 +108,10 @@ function planOfNextWorkload(
 }
 
 /** With `--stop-on-violation`, the sweep continues only after known violations. */
-const mustStopAt = (run: VerdictFile, { stopOnViolation, isKnown }: RunOptions): boolean =>
-  stopOnViolation === true &&
+const mustStopAt = (run: VerdictFile, options: RunOptions): boolean =>
+  options.stopOnViolation === true && hasNewViolation(run, options);
+
+const hasNewViolation = (run: VerdictFile, { isKnown }: RunOptions): boolean =>
   run.checks.some(({ checker, findings }) =>
     findings.some((each) => each.kind !== 'note' && isKnown?.(checker, each, run) !== true),
   );

@@ -12,6 +12,7 @@ import { survivableFaults } from '../../core/model/promises.ts';
 import { sweepScenario } from '../../core/model/scenarios.ts';
 import { sweepShard, withoutShard } from '../../core/model/shard.ts';
 import type { Continuation } from '../../core/model/sweep-handover.ts';
+import { sweepRounds, sweepTries } from '../../core/model/sweep-tries.ts';
 import {
   derivedSettings,
   sweepDepths,
@@ -26,6 +27,7 @@ import type { ScenarioDefinition } from '../../core/seams/scenario.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { briefHint } from '../../core/text/nearest.ts';
 import type { Definitions } from './definitions.ts';
+import { validateTries } from './validate-tries.ts';
 
 /** Contains only the fixed settings of the load. */
 export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
@@ -75,6 +77,8 @@ export const sweepEntry = {
     'tries every fault on a cluster, or on each role and link of a service, one at a time',
   options: {
     [sweepOnly]: 'the steps to run after the calm one, such as kill:db,slow:api:db [all]',
+    [sweepTries]: 'how often to try the selected steps, as with --tries [once]',
+    [sweepRounds]: 'how often one cluster runs the selected steps at most; --tries sets it [1]',
     [sweepScenario]: 'the only scenario to run, as with --scenario [none]',
     [sweepSkip]: 'the steps or faults to leave out, such as power-loss,kill:all [none]',
     [sweepSurvives]: `the faults of disks that a cluster must survive: ${survivableFaults.join(', ')} [as promised]`,
@@ -144,6 +148,7 @@ export function validateSweep({ nemeses, options }: Plan): void {
   choice(options, sweepAdvanceClocks, ['true', 'false']);
   choice(options, sweepSurvives, survivableFaults);
   stormSecondsOf(options, false);
+  validateTries(options);
   const depth = options[sweepDepth];
   if (depth !== undefined && !sweepDepths.some((each) => each === depth))
     throw usageError(`option ${sweepDepth} is "${depth}"`, `one of ${sweepDepths.join(', ')}`);

@@ -11,6 +11,7 @@ import { quoted } from '../../core/text/shell-quoting.ts';
 import { triggerSettings } from './bug-settings.ts';
 import { flagsOf, flagValues } from './setting-flags.ts';
 import { sweepScenario } from '../../core/model/scenarios.ts';
+import { sweepTries, withoutTries } from '../../core/model/sweep-tries.ts';
 
 /** `npx dsp test --nemesis partition … --seed 7`, quoted for a shell. */
 export function testCommand(settings: Settings): string {
@@ -37,9 +38,10 @@ export function testCommand(settings: Settings): string {
 }
 
 /** The command that runs one step of a sweep, whichever shard it belongs to. */
-export function singleStepCommand(settings: Settings, id: string): string {
-  const { 'sweep.workloads': _, ...options } = withoutShard(settings).options;
-  return testCommand({ ...settings, options: { ...options, 'sweep.only': id } });
+export function singleStepCommand(settings: Settings, id: string, tries?: number): string {
+  const { 'sweep.workloads': _, ...options } = withoutTries(withoutShard(settings)).options;
+  const selection = { 'sweep.only': id, ...(tries && { [sweepTries]: String(tries) }) };
+  return testCommand({ ...settings, options: { ...options, ...selection } });
 }
 
 /** One flag with its value, which may be quoted for a shell. */

@@ -11,7 +11,7 @@ import type { Judge } from '../../judge/judge.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import type { RunInFolder } from '../record-run.ts';
 import { judgeAndRedact } from '../recording/redact-folder.ts';
-import { judgeRun } from './judge.ts';
+import { judgeCluster } from './judge.ts';
 import { withNewFirst } from './new-first.ts';
 import { withFailure, withLostStorage } from './with-failure.ts';
 
@@ -74,7 +74,7 @@ async function judgeHistory(
       progress: undefined,
       leader: undefined,
     });
-    return judgeRun(folder, {
+    return judgeCluster(folder, {
       config: definitions.file,
       ...(isFirstPass && { prepared: judge }),
       ...(hasFailed ? { error: messageOf(stopReason) } : {}),

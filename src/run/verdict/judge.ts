@@ -7,6 +7,7 @@ import { present } from '../../core/data/present.ts';
 import { dataError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
+import { triesOf } from '../../core/model/sweep-tries.ts';
 import { binFlagOf } from '../../core/text/bin-flag.ts';
 import { openJudge, type Judge } from '../../judge/judge.ts';
 import { redactStored } from '../../redaction/records.ts';
@@ -25,6 +26,7 @@ import { hasVerdict, writeVerdict } from '../../store/run-folder.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import { modeOf } from '../modes/registry.ts';
 import { canRepeatByFlags, replayCommand } from '../plan/replay.ts';
+import { isBranch } from '../plan/sweep-settings.ts';
 import { mayHaveSecrets, secretOptionWarnings } from '../recording/redaction.ts';
 import { budgetOf, checkerSpecsOf } from './checker-specs.ts';
 import { mergeVerdicts } from './merge/merge-verdicts.ts';
@@ -56,7 +58,11 @@ export async function judgeRun(
   folder: string,
   options: JudgeRunOptions = {},
 ): Promise<VerdictFile> {
-  if (!isMerged(folder)) return judgeCluster(folder, options);
+  if (!isMerged(folder)) {
+    const only = { verdict: await judgeCluster(folder, options), plan: readPlan(folder) };
+    // The run was killed before its further tries, so its first must not pass for all.
+    return beginsTries(only.plan) ? mergeVerdicts(only.plan, [only]) : only.verdict;
+  }
   const clusters: JudgedCluster[] = [];
   for (const each of clusterFolders(folder)) {
     const recorded = recordedVerdict(each);
@@ -69,7 +75,11 @@ export async function judgeRun(
   return { ...mergeVerdicts(plan, clusters), ...commandsOf(plan, folder) };
 }
 
-async function judgeCluster(
+const beginsTries = (plan: Plan): boolean =>
+  triesOf(plan) !== undefined && !isBranch(plan) && plan.sweep?.continued === undefined;
+
+/** Judges only the history in `folder`, whatever other clusters its sweep has. */
+export async function judgeCluster(
   folder: string,
   { config, error = recordedError(folder), prepared, ...budget }: JudgeRunOptions,
 ): Promise<VerdictFile> {

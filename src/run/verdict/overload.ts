@@ -7,6 +7,7 @@
  */
 import { notSettled } from '../../../checkers/availability/settlement.ts';
 import { fields } from '../../core/data/fields.ts';
+import { spanOfFinding } from '../../core/findings/finding-span.ts';
 import { unknown, type CheckResult, type Finding } from '../../core/findings/verdict.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import { stepSpans } from '../../core/history/sweep-spans.ts';
@@ -146,13 +147,14 @@ const typesWithSpan = new Set([
  * The period in which the system failed to make progress. Undefined for a violation that does not
  * depend on time.
  */
-function spanOf({ type, details, step }: Finding, marks: readonly Entry[]): Span | undefined {
+function spanOf(finding: Finding, marks: readonly Entry[]): Span | undefined {
+  const { type, details } = finding;
   if (fields(details)['othersServed'] === true) return undefined;
   if (typesWithSpan.has(type)) return details as Span;
   const phases = phasesOf[type];
   if (phases === undefined) return undefined;
   // A sweep tries one fault per step, and each step has its own deadlines.
-  const inStep = stepSpans(marks).find(({ id }) => id === step);
+  const inStep = spanOfFinding(finding, stepSpans(marks));
   if (inStep !== undefined) return inStep;
   const timeOf = (name: string) => marks.find(({ f }) => f === name)?.timeNs;
   return { fromNs: timeOf(phases[0]) ?? 0, toNs: timeOf(phases[1]) ?? Number.POSITIVE_INFINITY };

@@ -64,7 +64,7 @@ function untestedNamed(id: string, rows: readonly StepResult[]): UntestedStep[] 
 }
 
 /** Two kinds of name stand for steps that only the run can know. */
-function standsFor(name: string, id: string): boolean {
+export function standsFor(name: string, id: string): boolean {
   if (name === firstStart) return namesFirstStart(id);
   return name.endsWith(`:${eachFile}`)
     ? id.startsWith(name.slice(0, -eachFile.length))

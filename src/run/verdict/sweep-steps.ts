@@ -11,6 +11,7 @@ import { fields } from '../../core/data/fields.ts';
 import { present } from '../../core/data/present.ts';
 import { namesIn } from '../../core/faults/fault-aim.ts';
 import { faultTimeline, type Fault } from '../../core/faults/timeline.ts';
+import { spanOfFinding } from '../../core/findings/finding-span.ts';
 import { statusOf } from '../../core/findings/sweep-account.ts';
 import { isCalm, type StepResult } from '../../core/findings/sweep-table.ts';
 import { uncheckedStep } from '../../core/findings/unfinished-check.ts';
@@ -31,6 +32,7 @@ import { actionMarks } from '../../core/model/action-marks.ts';
 import { keepsGoing } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { isUserScenario } from '../../core/model/scenarios.ts';
+import { repeatsSteps } from '../../core/model/sweep-tries.ts';
 import { breachTypes, crashImages, damageTypes, omissionCauses } from '../../core/model/sweep.ts';
 import type { Outline, StepCounts } from '../../judge/outline.ts';
 import { recordingOfBranch, skippedByOption } from '../plan/sweep-settings.ts';
@@ -38,7 +40,9 @@ import { otherFaultCommand, singleStepCommand } from '../plan/test-command.ts';
 import { withJudgedPromises } from '../promises/promise-account.ts';
 import { firstStartResults } from './first-start-findings.ts';
 import { imageResults, unlessImagesUntried } from './image-results.ts';
+import { withCountedTries } from './merge/steps.ts';
 import { namedSteps } from './sweep-required.ts';
+import { type FailedSweep, tryCommandOf, tryCommandOfStep } from './try-command.ts';
 
 type Outcome = Pick<StepResult, 'outcome' | 'why' | 'isUnreached'>;
 
@@ -60,7 +64,9 @@ export function stepResults(
   const spans = stepSpans(marks);
   const ran = spans.map((span, index): StepResult => {
     const { requests, failed } = counts[index]!;
-    const ofStep = findings.filter(({ step }) => step === span.id);
+    const ofStep = findings.filter(
+      (finding) => finding.step === span.id && spanOfFinding(finding, spans) === span,
+    );
     // `span.from` and the mark's `index` are positions in the history.
     const lacksInvariant = span.from > (brokenUnderLoad?.index ?? Infinity);
     const passed: Outcome = { outcome: ofStep.some(isWarning) ? 'warning' : 'passed' };
@@ -114,14 +120,35 @@ export function stepResults(
     .map((step) => notTriedResult(plan, step));
   // The earlier steps of a branch belong to the cluster that has recorded its image.
   const branchOf = recordingOfBranch(plan);
-  if (branchOf !== undefined && ran.length > 0)
-    return [withStatus({ ...ran.at(-1)!, replay: singleStepCommand(plan, branchOf) })];
-  return [
+  if (branchOf !== undefined && ran.length > 0) {
+    const commandOf = ran.at(-1)!.outcome === 'violation' ? tryCommandOfStep : singleStepCommand;
+    return [withStatus({ ...ran.at(-1)!, replay: commandOf(plan, branchOf) })];
+  }
+  const rows = [
     ...ran.concat(skipped).map((row) => withCommand(unlessImagesUntried(row, marks))),
     ...imageResults(plan, marks),
     ...firstStartResults(plan, marks, findings),
     ...notTried,
   ].map((row) => withStatus(withJudgedPromises(row, plan)));
+  const distinct = repeatsSteps(plan) ? withCountedTries(rows) : rows;
+  return withTryCommands(distinct, findings, { plan, marks, spans });
+}
+
+/** One run of a step that has failed may well pass, so its command repeats it. */
+function withTryCommands(
+  rows: readonly StepResult[],
+  findings: readonly Finding[],
+  sweep: Omit<FailedSweep, 'reached'>,
+): StepResult[] {
+  const reached = new Set(rows.filter(({ status }) => status === 'passed').map(({ id }) => id));
+  const violations = findings.filter(({ kind }) => kind !== 'note');
+  const withTries = (row: StepResult): StepResult => {
+    if (row.outcome !== 'violation') return row;
+    const ofStep = violations.filter(({ step }) => step === row.id);
+    const finding = ofStep.find(({ kind }) => kind === 'safety') ?? ofStep[0];
+    return finding ? { ...row, replay: tryCommandOf(finding, { ...sweep, reached }) } : row;
+  };
+  return rows.map(withTries);
 }
 
 const withStatus = (row: StepResult): StepResult => ({

@@ -2,7 +2,12 @@ import { defineConfig, defineSystem } from 'dsp-harness';
 import { connectToRegisters } from '../shared/client.ts';
 
 const store = defineSystem({
-  options: { bug: { description: 'the planted bug [none]', values: ['loses-last-write'] } },
+  options: {
+    bug: {
+      description: 'the planted bug [none]',
+      values: ['loses-last-write', 'loses-from-third-start'],
+    },
+  },
   command: ['node', 'server.ts'],
   environment: ({ listenHost, dataFolder, options }) => ({
     HOST: listenHost,

@@ -9,6 +9,7 @@ import { modeNameOf } from '../../../core/model/mode-traits.ts';
 import type { Plan } from '../../../core/model/plan.ts';
 import { traitsOf } from '../../../core/model/runtime-traits.ts';
 import { sweepScenario } from '../../../core/model/scenarios.ts';
+import { withoutTries } from '../../../core/model/sweep-tries.ts';
 import { sweepKeepGoing, sweepName, sweepOnly } from '../../../core/model/sweep.ts';
 import type { Definitions } from '../../../run/plan/definitions.ts';
 import { withDefaultOptions } from '../../../run/plan/plan.ts';
@@ -61,7 +62,7 @@ export const withTestOptions = (
 /** Without those that select steps, and those of random faults. */
 function optionsOf(plan: Plan, definitions: Definitions): Plan['options'] {
   const sweep = { ...plan, nemeses: [sweepName], options: {} };
-  const read = Object.entries(withDefaultOptions(sweep, plan.options, definitions));
+  const read = Object.entries(withDefaultOptions(sweep, withoutTries(plan).options, definitions));
   const options = Object.fromEntries(read.filter(([name]) => !selections.has(name)));
   const unused = auditFamilies.filter((family) => !plan.nemeses.includes(family));
   if (modeNameOf(plan) === 'sweep' || unused.length === 0) return options;

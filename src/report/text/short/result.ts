@@ -25,6 +25,7 @@ import {
   otherViolationsOf,
   type Paint,
   totalsOf,
+  triesRow,
   warningsOf,
 } from '../terminal.ts';
 import { coverageBlocks } from './coverage.ts';
@@ -58,6 +59,7 @@ export function shortResult(
 function passBlocks(run: JudgedRun, layout: Layout): Block[] {
   const next = nextSettingOf(run);
   return [
+    triesBlock(run.verdict, layout),
     promisesBlock(run.verdict.promises ?? [], layout),
     layout.list(warningRows(run.verdict), ranks.essential, 2),
     ...gapBlocks(run, layout, ranks.essential),
@@ -77,6 +79,7 @@ function failureBlocks(run: JudgedRun, layout: Layout): Block[] {
   return [
     ...evidenceBlocks(run, layout),
     layout.growingRow(failedStepRow(verdict), ranks.essential + 1),
+    triesBlock(verdict, layout),
     layout.list(closingRows(verdict), ranks.essential, 2),
     promisesBlock(isUnknown ? promises : broken, layout),
     layout.growingRow(advice === undefined ? undefined : ['', advice], ranks.important),
@@ -88,6 +91,12 @@ function failureBlocks(run: JudgedRun, layout: Layout): Block[] {
       ? gapBlocks(run, layout, isUnknown ? ranks.important : ranks.useful)
       : noteBlocks(run, layout, ranks.important)),
   ];
+}
+
+/** It is never cut, because its end says what a pass does not show. */
+function triesBlock(verdict: VerdictFile, layout: Layout): Block {
+  const row = triesRow(verdict);
+  return row ? [{ rank: ranks.essential, lines: layout.row(row, Infinity) }] : [];
 }
 
 const gapBlocks = (run: JudgedRun, layout: Layout, rank: number): Block[] =>

@@ -10,12 +10,14 @@ import {
   isVacuous,
 } from '../../../core/findings/verdict.ts';
 import type { Plan } from '../../../core/model/plan.ts';
+import { triesOf } from '../../../core/model/sweep-tries.ts';
 import { sweepName } from '../../../core/model/sweep.ts';
 import type { JudgedCluster } from '../../../store/clusters.ts';
 import type { VerdictFile } from '../../../store/verdict-file.ts';
 import { patternsChecker, patternsCheckUnder } from '../pattern-check.ts';
 import { mergedSweepCheck } from './coverage.ts';
 import { passedFaults } from './steps.ts';
+import { hasCountedTry } from './tries.ts';
 
 interface ClusterResult {
   readonly cluster: number;
@@ -91,9 +93,11 @@ const checkersOfOccasions = new Set(['stats', 'detection', 'messages']);
  * was never drained may have lost its elements in any step, and a shard that hardly worked has
  * tested nothing. Only where a violation has ended a cluster do its audits stand in.
  */
-function leavesStepsUnjudged({ invariants }: Plan, { run, check }: ClusterResult): boolean {
+function leavesStepsUnjudged(plan: Plan, { run, check }: ClusterResult): boolean {
+  // Tries that have tested nothing do not count, and others are made in their place.
+  if (triesOf(plan) !== undefined && !hasCountedTry(plan, run)) return false;
   const { checker, notApplicable, pattern } = check;
-  const isInvariant = pattern !== undefined || invariants?.includes(checker);
+  const isInvariant = pattern !== undefined || plan.invariants?.includes(checker);
   if (notApplicable || isInvariant || checkersOfOccasions.has(checker)) return false;
   const isBroken = run.verdict === 'invalid';
   if (checkersOfLoad.has(checker)) return !isBroken;

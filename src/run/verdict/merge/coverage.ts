@@ -5,6 +5,7 @@ import { unfinishedCheck } from '../../../core/findings/unfinished-check.ts';
 import type { CheckResult } from '../../../core/findings/verdict.ts';
 import type { Plan } from '../../../core/model/plan.ts';
 import { partCountOf, shardOf } from '../../../core/model/shard.ts';
+import { triesOf } from '../../../core/model/sweep-tries.ts';
 import { sweepName } from '../../../core/model/sweep.ts';
 import type { JudgedCluster } from '../../../store/clusters.ts';
 import { whyNoFreshCluster } from '../../clusters/next-cluster.ts';
@@ -23,6 +24,7 @@ import {
 } from '../sweep-check.ts';
 import type { Gap } from '../sweep-required.ts';
 import { mergeSteps } from './steps.ts';
+import { passedTries, triesIn, whyTooFewTries } from './tries.ts';
 
 export function mergedSweepCheck(
   plan: Plan,
@@ -50,10 +52,16 @@ export function mergedSweepCheck(
       clusters.filter((each) => each === clusters[0] || !isFurtherRound(each.plan)),
     ) ??
     whyUndecided(allSteps) ??
-    chainsOf(clusters).map(whyChainUnfinished).find(Boolean) ??
+    chainsOf(clusters)
+      .map((chain) => whyChainUnfinished(plan, chain))
+      .find(Boolean) ??
+    whyTooFewTries(plan, clusters) ??
     whyWorkloadsLeft(plan, clusters) ??
     (isShard ? undefined : whyVacuous({ ...plan, checks }, sweep, facts, results));
-  return withCoverage(sweepCheckOf(findings), sweep, gap);
+  const check = sweepCheckOf(findings);
+  const tries = gap === undefined && check.summary === '' ? triesIn(plan, clusters) : undefined;
+  const isPass = tries !== undefined && sweep.every(({ outcome }) => outcome !== 'violation');
+  return withCoverage(isPass ? { ...check, summary: passedTries(tries) } : check, sweep, gap);
 }
 
 function whyWorkloadsLeft(plan: Plan, clusters: readonly JudgedCluster[]): Gap | undefined {
@@ -84,10 +92,14 @@ function chainsOf(clusters: readonly JudgedCluster[]): JudgedCluster[][] {
   return chains;
 }
 
-function whyChainUnfinished(chain: readonly JudgedCluster[]): Gap | undefined {
+function whyChainUnfinished(plan: Plan, chain: readonly JudgedCluster[]): Gap | undefined {
   const verdicts = chain.map(({ verdict }) => verdict);
   const { sweepFacts, interrupted } = verdicts.at(-1)!;
-  const gap = whyUnfinished(triedSteps(mergeSteps(verdicts)), sweepFacts, interrupted);
+  // A try that has missed is replaced by another.
+  const steps = triedSteps(mergeSteps(verdicts)).filter(
+    ({ outcome }) => outcome !== 'hit-nothing' || triesOf(plan) === undefined,
+  );
+  const gap = whyUnfinished(steps, sweepFacts, interrupted);
   const cause = sweepFacts?.handover && whyNoFreshCluster(chain);
   return gap && cause ? [gap[0], `${gap[1]}: ${cause}`] : gap;
 }

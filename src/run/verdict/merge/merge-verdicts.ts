@@ -21,6 +21,7 @@ import { mergeChecks } from './checks.ts';
 import { mergeFindings, numbered } from './findings.ts';
 import { mergeSteps, stepsOfEachWorkload } from './steps.ts';
 import { mergeTotals } from './totals.ts';
+import { triesIn } from './tries.ts';
 
 /**
  * `plan` is that of the whole sweep. The clusters are numbered from 1 in the given order, in which
@@ -58,7 +59,7 @@ export function mergeVerdicts(plan: Plan, unnumbered: readonly JudgedCluster[]):
     findings,
     sweep,
     ...promiseFields(plan, stepsOfEachWorkload(clusters), checks),
-    ...present({ build }),
+    ...present({ build, tries: triesIn(plan, clusters) }),
     ...totals,
     ...(shardOf(plan) && shard && { shard }),
     clusters: verdicts.map(summaryOf),

@@ -3,6 +3,7 @@ import { statusOf } from '../../../core/findings/sweep-account.ts';
 import type { StepResult } from '../../../core/findings/sweep-table.ts';
 import type { JudgedCluster } from '../../../store/clusters.ts';
 import type { VerdictFile } from '../../../store/verdict-file.ts';
+import { sumOfTries } from './tries.ts';
 
 /** Only a step that has started has counted its requests. */
 export const hasRun = ({ requests }: StepResult): boolean => requests !== undefined;
@@ -60,6 +61,16 @@ function omittedSteps(rows: readonly StepResult[], planned: readonly StepResult[
   return omitted;
 }
 
+/** One row for the rounds of each step in a cluster, with their count. */
+export function withCountedTries(rows: readonly StepResult[]): StepResult[] {
+  const asTry = (row: StepResult): StepResult => {
+    const tested = statusOf(row) === 'not-tested' ? 0 : 1;
+    return { ...row, tries: { tested, untested: 1 - tested } };
+  };
+  const ran = Map.groupBy(rows.filter(hasRun).map(asTry), ({ id }) => id);
+  return [...ran.values().map(decidingResult), ...rows.filter((row) => !hasRun(row))];
+}
+
 function decidingResult(results: readonly StepResult[]): StepResult {
   const rankOf = ({ outcome }: StepResult): number => precedence.indexOf(outcome);
   const first = results.toSorted((a, b) => rankOf(a) - rankOf(b))[0]!;
@@ -70,6 +81,7 @@ function decidingResult(results: readonly StepResult[]): StepResult {
       .flatMap((step) => step.promises ?? []),
   );
   const deciding = promises.size === 0 ? first : { ...first, promises: [...promises] };
+  if (results.some(({ tries }) => tries)) return { ...deciding, ...totalsOfTries(results) };
   // A fresh cluster tries the states of a point that a failure has left.
   const states = results.flatMap((step) => step.states ?? []);
   if (states.length < 2) return deciding;
@@ -78,3 +90,9 @@ function decidingResult(results: readonly StepResult[]): StepResult {
     states: { ...states.at(-1)!, tried: states.flatMap(({ tried }) => tried) },
   };
 }
+
+const totalsOfTries = (results: readonly StepResult[]): Partial<StepResult> => ({
+  tries: sumOfTries(results.flatMap(({ tries }) => tries ?? [])),
+  requests: results.reduce((sum, { requests = 0 }) => sum + requests, 0),
+  failed: results.reduce((sum, { failed = 0 }) => sum + failed, 0),
+});

@@ -8,9 +8,9 @@
 export const failureRateMax = (runs: number): number => 1 - 0.05 ** (1 / runs);
 
 /** The rate as a sentence, with two digits, rounded up. Only for runs without any failure. */
-export function confidenceSentence(runs: number): string {
+export function confidenceSentence(runs: number, noun = 'runs'): string {
   const percent = 100 * failureRateMax(runs);
   const digits = Math.max(0, 1 - Math.floor(Math.log10(percent)));
   const shown = Math.ceil(percent * 10 ** digits) / 10 ** digits;
-  return `at 95 % confidence fewer than ${shown.toFixed(digits)} % of such runs fail`;
+  return `at 95 % confidence fewer than ${shown.toFixed(digits)} % of such ${noun} fail`;
 }

@@ -1,0 +1,29 @@
+/** Plans the cluster that makes the next tries of a sweep (ADR 50). */
+import type { Plan } from '../../core/model/plan.ts';
+import { withRounds } from '../../core/model/sweep-tries.ts';
+import type { JudgedCluster } from '../../store/clusters.ts';
+import { triesIn } from '../verdict/merge/tries.ts';
+
+/** Some bugs need a young cluster, and the final reads come only at the end of one. */
+const roundsMax = 32;
+/** The sweep gives up after this many clusters in a row without a try that counts. */
+const vainClustersMax = 5;
+
+/**
+ * Undefined if no tries are left, or more would not help. Each cluster has twice the rounds of the
+ * one before, so a likely bug shows soon, and later clusters grow old.
+ */
+export function planOfNextTries(clusters: readonly JudgedCluster[]): Plan | undefined {
+  const whole = clusters[0]!.plan;
+  const tries = triesIn(whole, clusters);
+  const { interrupted, error } = clusters.at(-1)!.verdict;
+  if (tries === undefined || interrupted || error !== undefined) return undefined;
+  const { wanted, tested } = tries;
+  const isInVain =
+    clusters.length >= vainClustersMax &&
+    triesIn(whole, clusters.slice(0, -vainClustersMax))!.tested === tested;
+  if (tested >= wanted || isInVain) return undefined;
+  const rounds = Math.min(wanted - tested, tested + 1, roundsMax);
+  // Not the next number, which `--repeat` gives to the next run.
+  return withRounds({ ...whole, seed: `${whole.seed}-${clusters.length + 1}` }, rounds);
+}
