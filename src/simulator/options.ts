@@ -110,6 +110,20 @@ export function conditionsOf(options: Options, seed: string): Conditions {
   };
 }
 
+/** The conditions of a plan as explicit options, which keep them under another seed. */
+export function conditionOptions(plan: {
+  readonly options: Options;
+  readonly seed: string;
+}): Record<string, string> {
+  const conditions = conditionsOf(plan.options, plan.seed);
+  return {
+    [latencyOption]: `${conditions.latencyMsMin}-${conditions.latencyMsMax}`,
+    'sim.slow-share': String(conditions.slowShare),
+    'sim.losses-per-hour': String(conditions.lossesPerHour),
+    'sim.sync-ms': String(conditions.syncMs),
+  };
+}
+
 function baseConditions(text: string | undefined, seed: string): Conditions {
   const value = text === undefined ? 'random' : (deprecatedValues[text] ?? text);
   if (value === 'random') return drawConditions(seed);

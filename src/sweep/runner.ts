@@ -140,6 +140,7 @@ export class SweepRunner {
     });
     this.#run.interpreter.showStep({
       name: id,
+      ...(rounds.current > 1 && { detail: `round ${rounds.current}` }),
       workLeft: this.#outlook!.workFrom(step, [...this.#left, ...rounds.laterSteps]),
     });
     this.#subject.beginStep(step, this.#left[0]);

@@ -13,7 +13,7 @@ import { type Random, seededRandom } from '../../core/random.ts';
 import { workloadContext } from '../../run/phases/generators.ts';
 import { hasBuiltInClients } from '../../run/plan/definitions.ts';
 import type { ResolvedPlan } from '../../run/plan/resolved-plan.ts';
-import { conditionsOf } from '../../simulator/options.ts';
+import { conditionOptions } from '../../simulator/options.ts';
 import { type ScheduledPlan, withOperations } from '../shrink/scheduled-plan.ts';
 import { repeatedSchedule } from './repeated.ts';
 
@@ -87,17 +87,6 @@ function withMoreResets(plan: Plan): Plan {
   const perHour = Number(plan.options[resetsOption] ?? 0);
   if (perHour === 0 || perHour >= resetsPerHour) return plan;
   return { ...plan, options: { ...plan.options, [resetsOption]: String(resetsPerHour) } };
-}
-
-/** The simulated network and disk conditions of the plan's seed, as explicit options. */
-function conditionOptions({ options, seed }: Plan): Plan['options'] {
-  const conditions = conditionsOf(options, seed);
-  return {
-    'sim.latency-ms': `${conditions.latencyMsMin}-${conditions.latencyMsMax}`,
-    'sim.slow-share': String(conditions.slowShare),
-    [resetsOption]: String(conditions.lossesPerHour),
-    'sim.sync-ms': String(conditions.syncMs),
-  };
 }
 
 const withLoad = (plan: ScheduledPlan, operations: readonly ScheduledOperation[]): Plan => ({

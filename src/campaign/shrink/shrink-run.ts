@@ -16,7 +16,8 @@ import { leftoverTypes } from '../../core/model/sweep.ts';
 import { exploreDetailsOf } from '../../core/findings/explore.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { type ModeName, modeNameOf, trafficOf } from '../../core/model/mode-traits.ts';
-import { roundsOf, triesOf, withRounds } from '../../core/model/sweep-tries.ts';
+import { roundsOf, triesOf } from '../../core/model/sweep-tries.ts';
+import { planOfTries } from '../../run/clusters/next-tries.ts';
 import { judgeRun } from '../../run/verdict/judge.ts';
 import { readHistory } from '../../store/read-history.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
@@ -95,7 +96,7 @@ export async function failedRun(folder: string, plan: Plan, chosen?: Finding): P
 function planOfCluster(folder: string, whole: Plan, cluster: number | undefined): Plan {
   if (triesOf(whole) === undefined) return whole;
   const own = readOwnPlan(clusterFolder(folder, cluster));
-  return withRounds({ ...whole, seed: own.seed }, roundsOf(own));
+  return planOfTries(whole, own.seed, roundsOf(own));
 }
 
 /** Throws a usage error if the run did not fail. */

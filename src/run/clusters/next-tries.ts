@@ -1,6 +1,8 @@
 /** Plans the cluster that makes the next tries of a sweep (ADR 50). */
 import type { Plan } from '../../core/model/plan.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { withRounds } from '../../core/model/sweep-tries.ts';
+import { conditionOptions } from '../../simulator/options.ts';
 import type { JudgedCluster } from '../../store/clusters.ts';
 import { triesIn } from '../verdict/merge/tries.ts';
 
@@ -25,5 +27,11 @@ export function planOfNextTries(clusters: readonly JudgedCluster[]): Plan | unde
   if (tested >= wanted || isInVain) return undefined;
   const rounds = Math.min(wanted - tested, tested + 1, roundsMax);
   // Not the next number, which `--repeat` gives to the next run.
-  return withRounds({ ...whole, seed: `${whole.seed}-${clusters.length + 1}` }, rounds);
+  return planOfTries(whole, `${whole.seed}-${clusters.length + 1}`, rounds);
+}
+
+export function planOfTries(whole: Plan, seed: string, rounds: number): Plan {
+  // A race may need the latencies that the first seed has drawn.
+  const conditions = traitsOf(whole.runtime).isVirtual && conditionOptions(whole);
+  return withRounds({ ...whole, seed, options: { ...whole.options, ...conditions } }, rounds);
 }

@@ -26,7 +26,7 @@ import { hasVerdict, writeVerdict } from '../../store/run-folder.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import { modeOf } from '../modes/registry.ts';
 import { canRepeatByFlags, replayCommand } from '../plan/replay.ts';
-import { isBranch } from '../plan/sweep-settings.ts';
+import { isBranch, sweepSettingsOf } from '../plan/sweep-settings.ts';
 import { mayHaveSecrets, secretOptionWarnings } from '../recording/redaction.ts';
 import { budgetOf, checkerSpecsOf } from './checker-specs.ts';
 import { mergeVerdicts } from './merge/merge-verdicts.ts';
@@ -76,7 +76,7 @@ export async function judgeRun(
 }
 
 const beginsTries = (plan: Plan): boolean =>
-  triesOf(plan) !== undefined && !isBranch(plan) && plan.sweep?.continued === undefined;
+  triesOf(plan) !== undefined && !isBranch(plan) && sweepSettingsOf(plan).continued === undefined;
 
 /** Judges only the history in `folder`, whatever other clusters its sweep has. */
 export async function judgeCluster(

@@ -17,15 +17,14 @@ function commandOf(
   finding: Partial<Finding>,
   { ids = ['kill:all', 'pause:all', 'restart:all'], seconds = 2, missed }: Sweep = {},
 ): string {
-  const markOf = (f: string, value: object, position: number): Entry =>
-    ({
-      index: Math.round(100 * position),
-      timeNs: position * seconds * nsPerSecond,
-      process: phaseProcess,
-      type: 'info',
-      f,
-      value,
-    }) as Entry;
+  const markOf = (f: string, value: object, position: number): Entry => ({
+    index: Math.round(100 * position),
+    timeNs: position * seconds * nsPerSecond,
+    process: phaseProcess,
+    type: 'info',
+    f,
+    value,
+  });
   const marks = ['calm', ...ids].flatMap((id, position) => [
     markOf('sweep-step', { id, fault: id.split(':')[0], target: 'all' }, position),
     markOf('sweep-step-ended', { id }, position + 0.99),
