@@ -9,13 +9,19 @@ import { tryCommandOf } from './try-command.ts';
 interface Sweep {
   readonly ids?: readonly string[];
   readonly seconds?: number;
+  readonly runtime?: string;
   readonly missed?: string;
 }
 
 /** Step n has the indexes from 100 n on. The calm one is step 0. */
 function commandOf(
   finding: Partial<Finding>,
-  { ids = ['kill:all', 'pause:all', 'restart:all'], seconds = 2, missed }: Sweep = {},
+  {
+    ids = ['kill:all', 'pause:all', 'restart:all'],
+    seconds = 2,
+    runtime = 'process',
+    missed,
+  }: Sweep = {},
 ): string {
   const markOf = (f: string, value: object, position: number): Entry => ({
     index: Math.round(100 * position),
@@ -29,7 +35,7 @@ function commandOf(
     markOf('sweep-step', { id, fault: id.split(':')[0], target: 'all' }, position),
     markOf('sweep-step-ended', { id }, position + 0.99),
   ]);
-  const plan = { ...simPlan(), options: { 'sweep.rounds': '4' } };
+  const plan = { ...simPlan(), runtime, options: { 'sweep.rounds': '4' } };
   const reached = new Set(ids.filter((id) => id !== missed));
   return tryCommandOf(
     { type: 'lost', kind: 'safety', summary: 'a write is lost', entries: [], ...finding },
@@ -40,17 +46,22 @@ function commandOf(
 const selectionIn = (command: string): string[] => command.match(/sweep\.\S+/g) ?? [];
 
 test.for([
-  [2, 100],
-  [8, 40],
+  [2, 200],
+  [8, 80],
   [90, 10],
 ] as const)('a step of %i s gets %i tries', ([seconds, tries]) => {
   const command = commandOf({ step: 'pause:all', entries: [250, 220] }, { seconds });
   expect(selectionIn(command)).toEqual(['sweep.only=pause:all', `sweep.tries=${tries}`]);
 });
 
+test('a simulated step gets more, because its seconds are cheap', () => {
+  const command = commandOf({ step: 'pause:all', entries: [250] }, { seconds: 90, runtime: 'sim' });
+  expect(command).toContain('sweep.tries=70 ');
+});
+
 test('a step that needs a cluster for each try gets fewer', () => {
   expect(commandOf({ step: 'calm', entries: [50] })).toContain(
-    'only=calm --option sweep.tries=20 ',
+    'only=calm --option sweep.tries=40 ',
   );
 });
 

@@ -1,6 +1,6 @@
 /**
  * Builds the command that is printed for a failed step. One performance of a step often misses a
- * race, so the command has as many tries as fit into a few minutes (ADR 50).
+ * race, so the command has as many tries as fit into ten minutes (ADR 50).
  */
 import { suspectsOf } from '../../causes/suspects.ts';
 import { spanOfFinding } from '../../core/findings/finding-span.ts';
@@ -9,12 +9,15 @@ import type { Entry } from '../../core/history/entry.ts';
 import { withLastingStep } from '../../core/history/lasting-step.ts';
 import { spanAt, type StepSpan } from '../../core/history/sweep-spans.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { needsClusterPerTry } from '../../core/model/sweep-tries.ts';
 import { nsPerSecond } from '../../core/time.ts';
 import { singleStepCommand, testCommand } from '../plan/test-command.ts';
 
-const budgetSeconds = 300;
-const printedTries = { min: 10, max: 100, multiple: 10 };
+const budgetSeconds = 600;
+/** A simulation runs about this much faster than its clock. */
+const virtualSpeed = 10;
+const printedTries = { min: 10, max: 200, multiple: 10 };
 /** What a cluster needs to start, to be read at the end and to be judged. */
 const clusterSeconds = 15;
 /** With more suspects than this, a selection saves too little, and the whole sweep is repeated. */
@@ -46,7 +49,7 @@ export function tryCommandOf(finding: Finding, sweep: FailedSweep): string {
   const steps = [...new Map(inOrder.map((span) => [span.id, span])).values()];
   if (steps.length > suspectsMax && finding.isStepSuspected)
     return `${testCommand(plan)} --repeat ${wholeSweeps} --until-fail`;
-  return singleStepCommand(plan, steps.map(({ id }) => id).join(), triesFor(steps));
+  return singleStepCommand(plan, steps.map(({ id }) => id).join(), triesFor(plan, steps));
 }
 
 /** A loss may be read long after the step that caused it. */
@@ -61,13 +64,14 @@ function possibleCauses(finding: Finding, { marks, spans }: FailedSweep): StepSp
 }
 
 /** Earlier steps may double the time, so that they take few tries from the one that failed. */
-function triesFor(steps: readonly StepSpan[]): number {
+function triesFor(plan: Plan, steps: readonly StepSpan[]): number {
   const { min, max, multiple } = printedTries;
   const seconds = steps.map(secondsOf);
   const total = seconds.reduce((sum, each) => sum + each, 0);
   const perTry =
     Math.max(...seconds, total / 2) + (steps.some(needsClusterPerTry) ? clusterSeconds : 0);
-  const fitting = Math.ceil(budgetSeconds / perTry / multiple) * multiple;
+  const speed = traitsOf(plan.runtime).isVirtual ? virtualSpeed : 1;
+  const fitting = Math.ceil((speed * budgetSeconds) / perTry / multiple) * multiple;
   return Math.min(max, Math.max(min, fitting));
 }
 
