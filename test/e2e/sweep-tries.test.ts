@@ -1,15 +1,15 @@
 /** `--tries`, and the command with tries that a failed sweep prints. */
 import { cpSync, existsSync, readFileSync, realpathSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { readVerdict } from '../../src/store/read-run.ts';
-import { dsp, isolatedFolder } from '../support/dsp.ts';
+import { dsp, isolatedFolder, launcher } from '../support/dsp.ts';
 import { ownProject } from '../support/own-project.ts';
 import { canServeDisks } from '../support/served-disk.ts';
 
 const simulated = 'sweep --runtime sim --nodes 3 --rate 30 --seed 1 --no-shrink';
-const configOf = (program: string): string =>
-  `--config bench/verdicts/programs/${program}/dsp.config.ts --rate 50 --seed 1`;
+const programs = 'bench/verdicts/programs';
 
 let out: string;
 beforeEach(() => {
@@ -21,8 +21,14 @@ beforeEach(() => {
 const latest = (): string => realpathSync(join(out, 'latest'));
 const read = (file: string): string => readFileSync(join(latest(), file), 'utf8');
 
-async function run(command: string, status: number): Promise<string> {
-  const { exitCode, stdout, stderr } = await dsp(`${command} --out ${out}`);
+async function run(command: string, status: number, cwd = '.'): Promise<string> {
+  const args = [launcher, ...command.split(' '), '--out', out];
+  const env = { NO_COLOR: '1' };
+  const { exitCode, stdout, stderr } = await execa(process.execPath, args, {
+    cwd,
+    env,
+    reject: false,
+  });
   expect(exitCode, stderr + stdout).toBe(status);
   return stdout;
 }
@@ -51,12 +57,15 @@ test('a simulated run with tries replays byte for byte', async () => {
 });
 
 test('the printed command finds a bug that one run of the step misses', async () => {
-  const broken = `sweep ${configOf('registers')} --option bug=loses-from-third-start`;
-  const found = await run(`${broken} --only restart:all,kill:all`, 1);
+  const cwd = join(programs, 'registers');
+  const broken = 'sweep --rate 50 --seed 1 --option bug=loses-from-third-start';
+  const found = await run(`${broken} --only restart:all,kill:all`, 1, cwd);
   expect(readVerdict(latest()).findings[0]!.step).toBe('kill:all');
-  await run(`${broken} --only kill:all`, 0);
+  await run(`${broken} --only kill:all`, 0, cwd);
   expect(existsSync(join(latest(), 'clusters'))).toBe(false);
-  expect(await run(tryStepIn(found), 1)).toMatch(/tries +stopped at the violation, after \d of /);
+  expect(await run(tryStepIn(found), 1, cwd)).toMatch(
+    /tries +stopped at the violation, after \d of /,
+  );
 });
 
 test("a service's step is tried in rounds", async () => {
@@ -74,7 +83,8 @@ describe.runIf(canServeDisks())('on served disks', { timeout: 400_000 }, () => {
     ['identity', 'first-start+before-write:identity.new', 3],
     ['registers', 'before-sync:journal', 2],
   ] as const)('%s passes three tries of %s on %i clusters', async ([program, step, clusters]) => {
-    await run(`sweep ${configOf(program)} --depth first --only ${step} --tries 3`, 0);
+    const command = `sweep --rate 50 --seed 1 --depth first --only ${step} --tries 3`;
+    await run(command, 0, join(programs, program));
     expect(readVerdict(latest()).tries).toMatchObject({ tested: 3, untested: 0, clusters });
   });
 });
