@@ -81,6 +81,12 @@ describe("a node's file", () => {
     expect(isSecret('Zx81kQp0aa')).toBe(true);
   });
 
+  test('has a weak one only under a secret name', () => {
+    redactor().addVariables({ ADMIN_PASSWORD: 'hunter' }, 'project');
+    const records = ['{"password":"hunter"}', '{"password":"gatherer"}', '{"job":"hunter"}'];
+    expect(records.map(isSecret)).toEqual([true, false, false]);
+  });
+
   test('has one inside a guess', () => {
     redactor().addSecret('Zx81kQp0aa');
     redactor().guessFrom('session=n1-Zx81kQp0aa');

@@ -197,7 +197,8 @@ export class Redactor {
       this.#known.hasCertainIn(text) ||
       this.#knownOnWire.hasCertainIn(text) ||
       hasCredential(text) ||
-      this.#declaredIn(text).length > 0
+      this.#declaredIn(text).length > 0 ||
+      this.#hasNamedWeakSecret(text)
     );
   }
 
@@ -249,6 +250,12 @@ export class Redactor {
   }
 
   readonly #isHidden = (secret: string): boolean => !this.#isEvidence(secret);
+
+  /** The password `hunter` is recognised in `password=hunter`, but not as a word of the data. */
+  #hasNamedWeakSecret(text: string): boolean {
+    if (this.#weak.size === 0 || !this.names.mayOccurIn(text)) return false;
+    return namedValuesIn(text, this.names).some((value) => value !== '' && this.#weak.has(value));
+  }
 
   #declaredIn(text: string): string[] {
     const { declared } = this.names;
