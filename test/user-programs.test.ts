@@ -26,6 +26,7 @@ const starters: Readonly<Record<string, string>> = {
   'runtimes/disks/served/mount': 'mount',
   'runtimes/disks/served/no-disks': 'a trial of the file system',
   'runtimes/disks/served/page-holder': "dsp's holder of cached pages",
+  'runtimes/files/keep-volumes': 'cp',
   'runtimes/files/stores': 'mount',
   'runtimes/leftovers/host-interface': 'ip',
   'runtimes/leftovers/kernel': 'sysctl',

@@ -34,6 +34,17 @@ export function redactServerCommand(words: readonly string[]): string[] {
   return command.split(separator).map(withoutGeneratedKeys);
 }
 
+/** Whether a variable of a server has what would be left out of its command. */
+export function mayBeSecretVariable(name: string, value: string): boolean {
+  if (value === '') return false;
+  if (redactor().names.isSecretVariable(name)) return true;
+  const assignment = `${name.toLowerCase()}=${value}`;
+  return (
+    redactor().text(assignment) !== assignment ||
+    secrets.some(({ pattern, programs }) => !programs && assignment.search(pattern) >= 0)
+  );
+}
+
 /** What is hidden here must be hidden in the logs too. */
 function leaveOut(secret: string): string {
   redactor().addSecret(secret.replace(/^(['"])(.*)\1$/, '$2'));

@@ -66,11 +66,15 @@ export function recordLaunch(spec: ClusterSpec, node: NodeId, start: Start): voi
   });
 }
 
-/** An environment may have secrets under any name, so only numbers and switches are kept. */
+/**
+ * An environment may have secrets under any name, so only numbers, switches and paths in the node's
+ * folders are kept.
+ */
 function shownVariable(name: string, value: string): [string, string] {
   const { names } = redactor();
+  if (/^\$(?:DATA|TMPDIR)(?:\/[\w.-]*)*$/.test(value)) return [name, redactor().knownValues(value)];
   const isSecret = names.isSecretVariable(name) || names.secrecyOf(name) !== undefined;
-  const isSetting = /^(\d{1,5}|true|false|yes|no|on|off|\$DATA|\$TMPDIR|\$HOST|)$/i.test(value);
+  const isSetting = /^(\d{1,5}|true|false|yes|no|on|off|\$HOST|)$/i.test(value);
   return [name, isSetting && !isSecret ? value : '…'];
 }
 

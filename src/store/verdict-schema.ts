@@ -59,7 +59,12 @@ const changedRange = object({
 });
 const keptDisk = z.union(
   [
-    object({ folder: text, leftOut: stringList.exactOptional(), hasScript: flag.exactOptional() }),
+    object({
+      folder: text,
+      leftOut: stringList.exactOptional(),
+      outwardLinks: stringList.exactOptional(),
+      hasScript: flag.exactOptional(),
+    }),
     object({ why: text }),
   ],
   'a folder, or why there is none',

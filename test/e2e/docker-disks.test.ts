@@ -88,6 +88,18 @@ describe.runIf(docker !== undefined && hasRedis && canServeDisks())(
       expect(unsynced.findings[0]).toMatchObject({ cluster: 2 });
     });
 
+    test('the script of a kept disk mounts all its volumes', { tags: 'full' }, async () => {
+      const { exitCode, stdout } = await dsp(
+        'sweep --runtime docker --config test/fixtures/configs/redis-volume.config.ts ' +
+          `--image redis=${image} --out ${out} --seed 1 --only power-loss:all --option disk.model=ordered`,
+      );
+      expect(exitCode, stdout).toBe(1);
+      const [script] = globSync('latest/disks/*/n1.sh', { cwd: out });
+      const server = execa('sh', [join(out, script!)], { env: { TMPDIR: out }, reject: false });
+      for await (const line of server) if (line.includes('Ready to accept')) server.kill();
+      expect((await server).stdout).toContain('DB loaded from append only file');
+    });
+
     test('leaves nothing if the controller is killed while its container starts', async () => {
       const running = start('--nemesis power-loss --time-limit 60');
       const mounted = () => {

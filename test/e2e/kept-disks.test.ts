@@ -2,6 +2,7 @@
 import { existsSync, globSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readVerdict } from '../../src/store/read-run.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
@@ -45,4 +46,29 @@ test.runIf(hasDisks)('a run that passes counts its states, and keeps no disk', a
   expect(exitCode, stdout).toBe(0);
   expect(stdout).toMatch(/sync:next +✓ [\d+]+ of \d/);
   expect(existsSync(join(folder, 'disks'))).toBe(false);
+});
+
+test.runIf(hasDisks)('evidence stays readable, and secrets do not', { tags: 'full' }, async () => {
+  const { exitCode, stdout } = await dsp(
+    `sweep --config test/fixtures/evidence/dsp.config.ts --seed 1 --only crash-after:fencing --out ${out}`,
+    { DEPLOY_TOKEN: 'CANARYdeploy9x2' },
+  );
+  expect(exitCode, stdout).toBe(1);
+  const folder = join(out, 'latest');
+  const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
+  const checked = await dsp(`check ${folder}`);
+  const files = ['verdict.json', 'summary.md', 'nodes/n1/stdout.log', 'nodes/n1/trace.jsonl'];
+  for (const text of [stdout, checked.stdout, ...files.map(read)]) {
+    expect(text).toContain('0x1a0000000001');
+    expect(text).not.toMatch(/token.\[secret/);
+  }
+  expect(stdout).not.toContain('CANARY');
+  expect((await execa('grep', ['-rl', 'CANARY', out], { reject: false })).stdout).toBe('');
+
+  expect(stdout).toContain('on this incomplete copy');
+  const [script] = globSync('disks/*/n1.sh', { cwd: folder });
+  const env = { CHECK: 'yes', ADMIN_PASSWORD: 'another', TMPDIR: out };
+  const started = await execa('sh', [join(folder, script!)], { env });
+  expect(started.stderr).toContain('db/auth is missing');
+  expect(started.stdout).toMatch(/^started with [1-9]\d* writes/);
 });

@@ -60,10 +60,16 @@ export interface ChangedRange {
 
 /**
  * `folder` is relative to the run's. `leftOut` are the files that may hold a secret. With
- * `hasScript`, the file `FOLDER.sh` starts the server on it.
+ * `hasScript`, the file `FOLDER.sh` starts the server on it. `outwardLinks` may lead out of the
+ * folder, so only that script creates them.
  */
 export type KeptDisk =
-  | { readonly folder: string; readonly leftOut?: readonly string[]; readonly hasScript?: boolean }
+  | {
+      readonly folder: string;
+      readonly leftOut?: readonly string[];
+      readonly outwardLinks?: readonly string[];
+      readonly hasScript?: boolean;
+    }
   | { readonly why: string };
 
 /** One fault in words. */

@@ -118,14 +118,12 @@ function keptNotes(disks: readonly AffectedDisk[], runFolder: string | undefined
   const parents = byNodes(disks, ({ kept }) =>
     kept && 'folder' in kept ? shared(kept.folder) : undefined,
   );
-  const leftOut = byNodes(disks, ({ kept }) => {
-    const paths = kept && 'folder' in kept ? kept.leftOut : undefined;
-    if (paths === undefined || paths.length <= leftOutMax) return paths?.join(', ');
-    return `${paths.slice(0, leftOutMax).join(', ')} and ${paths.length - leftOutMax} more`;
-  });
-  const scripts = byNodes(disks, ({ kept }) =>
-    kept && 'folder' in kept && kept.hasScript ? `${kept.folder}.sh` : undefined,
+  const listOf = (field: 'leftOut' | 'outwardLinks') =>
+    byNodes(disks, ({ kept }) => (kept && 'folder' in kept ? listText(kept[field]) : undefined));
+  const scripts = disks.flatMap(({ node, kept }) =>
+    kept && 'folder' in kept && kept.hasScript ? { node, ...kept } : [],
   );
+  const offered = scripts.find(({ leftOut }) => leftOut === undefined) ?? scripts[0];
   const refusals = byNodes(disks, ({ kept }) => (kept && 'why' in kept ? kept.why : undefined));
   const pathOf = (parent: string): string =>
     runFolder === undefined ? `${parent} in the run's folder` : `${runFolder}/${parent}`;
@@ -133,12 +131,25 @@ function keptNotes(disks: readonly AffectedDisk[], runFolder: string | undefined
     ...parents.map(
       ([names, parent]) => `Disk of ${names} before the next start: ${pathOf(parent)}`,
     ),
-    ...scripts
-      .slice(0, 1)
-      .map(([name, script]) => `To start ${name} on it without dsp: sh ${pathOf(script)}`),
-    ...leftOut.map(
+    ...listOf('leftOut').map(
       ([names, paths]) => `Left out of ${names} as possibly secret (--keep keeps all): ${paths}.`,
     ),
+    ...listOf('outwardLinks').map(
+      ([names, paths]) =>
+        `Links of ${names} that lead outside, and that only its script creates: ${paths}.`,
+    ),
+    ...(offered ? [`${offerOf(offered)}: sh ${pathOf(`${offered.folder}.sh`)}`] : []),
     ...refusals.map(([names, why]) => `Disk of ${names} not kept: ${why}.`),
   ];
 }
+
+function listText(paths: readonly string[] | undefined): string | undefined {
+  if (paths === undefined || paths.length <= leftOutMax) return paths?.join(', ');
+  return `${paths.slice(0, leftOutMax).join(', ')} and ${paths.length - leftOutMax} more`;
+}
+
+/** A server that lacks a file may fail, or lose data, for that reason alone. */
+const offerOf = ({ node, leftOut }: { node: string; leftOut?: readonly string[] }): string =>
+  leftOut === undefined
+    ? `To start ${node} on it without dsp`
+    : `To start ${node} without dsp on this incomplete copy`;

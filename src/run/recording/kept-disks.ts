@@ -8,19 +8,15 @@ import { messageOf } from '../../core/errors.ts';
 import type { AffectedDisk, DiskFault, KeptDisk } from '../../core/findings/disk-evidence.ts';
 import { sampleFindings, signatureOf } from '../../core/findings/finding-title.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
-import { holdsSecret } from '../../redaction/binary.ts';
 import { redactor } from '../../redaction/current.ts';
-import {
-  imageTimesIn,
-  readImage,
-  restoreImage,
-} from '../../runtimes/disks/served/restore-image.ts';
+import { readStart } from '../../runtimes/disks/node-start.ts';
+import { imageTimesIn, readImage } from '../../runtimes/disks/served/restore-image.ts';
 import { reapedFolder } from '../../runtimes/leftovers/snapshot-folder.ts';
-import { readLaunches } from '../../store/launches.ts';
 import { readHistory } from '../../store/read-history.ts';
 import { runFiles } from '../../store/run-folder.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
-import { startScript } from './start-script.ts';
+import { keptFilesOf, writeKeptFiles } from './kept-files.ts';
+import { startScript } from './start-script/start-script.ts';
 
 const keptBytesMax = 400_000_000;
 
@@ -89,20 +85,23 @@ export class DiskKeeper implements Disposable {
       if (this.#keptBytes + image.dataBytes > keptBytesMax)
         return { why: `a run keeps at most ${keptBytesMax / 1e6} MB of data` };
       this.#keptBytes += image.dataBytes;
-      const leftOut = restoreImage(image, path, this.#keepsSecrets ? undefined : hasSecret);
-      const kept = { folder, hasScript: this.#writeScript(node, path) };
-      if (leftOut.length === 0) return kept;
-      return { ...kept, leftOut: leftOut.map((name) => redactor().text(name)) };
+      const files = keptFilesOf(image, this.#keepsSecrets);
+      writeKeptFiles(files, path);
+      const start = readStart(images, timeNs);
+      // A server that starts on nothing would seem to have lost everything.
+      const hasScript = start !== undefined && !files.lacksAllFiles;
+      if (hasScript) writeFileSync(`${path}.sh`, startScript(node, start, files));
+      const links = files.outwardLinks.map((link) => link.path);
+      return {
+        folder,
+        hasScript,
+        ...(files.leftOut.length > 0 && { leftOut: files.leftOut }),
+        ...(links.length > 0 && { outwardLinks: links }),
+      };
     } catch (error) {
       rmSync(path, { recursive: true, force: true });
       return { why: redactor().text(`it could not be written: ${messageOf(error)}`) };
     }
-  }
-
-  #writeScript(node: string, path: string): boolean {
-    const [launch] = readLaunches(this.#runFolder, node);
-    if (launch) writeFileSync(`${path}.sh`, startScript(node, launch));
-    return launch !== undefined;
   }
 
   [Symbol.dispose](): void {
@@ -112,8 +111,6 @@ export class DiskKeeper implements Disposable {
 
 const followsDiskFault = ({ kind, disks }: Finding): boolean =>
   kind !== 'note' && disks !== undefined;
-
-const hasSecret = (bytes: Uint8Array): boolean => holdsSecret(bytes, redactor());
 
 /** For a run that was copied from another machine or campaign. */
 export function withoutKeptDisks(finding: Finding): Finding {

@@ -9,4 +9,6 @@ export const volumesFolder = '.volumes';
 
 /** The path on the disk of the volume that the node sees at `target`. */
 export const volumePathOf = (target: string): string =>
-  posix.join(volumesFolder, target.split('/').filter(Boolean).join('-'));
+  posix.join(volumesFolder, volumeNameOf(target));
+
+export const volumeNameOf = (target: string): string => target.split('/').filter(Boolean).join('-');

@@ -4,8 +4,6 @@
  * faults. A node is either one of dsp's own demo programs (its role has a `module`) or a
  * third-party server.
  */
-import { createWriteStream } from 'node:fs';
-import { pipeline } from 'node:stream/promises';
 import { present } from '../../core/data/present.ts';
 import type { Link, NodeId } from '../../core/model/ids.ts';
 import { hostnameOf } from '../../core/model/node-addresses.ts';
@@ -25,6 +23,7 @@ import { nodeFolder } from '../nodes.ts';
 import { recordLaunch } from '../record-launch.ts';
 import type { Launch, RunningNode } from '../running-node.ts';
 import type { ContainerSpec } from './container-spec.ts';
+import { containerStartOf } from './container-start.ts';
 import {
   killContainer,
   restartContainer,
@@ -48,6 +47,7 @@ import {
 } from './docker-run.ts';
 import { runHealthCheck } from './health-check.ts';
 import type { ContainerFaults } from './host-faults.ts';
+import { keepContainerDisk } from './keep-disks.ts';
 import type { NodeFiles } from './node-files.ts';
 import { pathInImage } from './node-image.ts';
 import { publishedPorts } from './port-access.ts';
@@ -60,7 +60,7 @@ export interface NodeContainers {
   readonly launch: Launch;
   /** The most recently started container of each node. */
   readonly all: ReadonlyMap<NodeId, RunningContainer>;
-  /** Writes every node's disk into the run's folder, as `data.tar`. */
+  /** Writes every node's disk and volumes into the run's folder, as archives. */
   keepDisks(): Promise<void>;
 }
 
@@ -129,6 +129,8 @@ export function nodeContainers(
   const containers = new Map<NodeId, RunningContainer>();
   // The version for which each node's container was created. Another version needs a new container.
   const createdVersions = new Map<NodeId, Version>();
+  // The paths of each node's volumes that are not on its disk.
+  const offDisk = new Map<NodeId, readonly string[]>();
   const copiesOf = copiesFor(run);
   const volumesOf = sharedVolumesFor(run);
   const readOnlyOf = readOnlyFilesFor(run);
@@ -155,11 +157,14 @@ export function nodeContainers(
         ...new Set([...(base.furtherVolumes ?? []), ...imageAt(run, node).volumes]),
       ].filter((target) => isFree(target, { ...mounts, ...base.files }));
       Object.assign(mounts, await disks?.volumes.create(node, further));
+      offDisk.set(node, [...(disks ? [] : further), ...Object.keys(base.volumes ?? {})]);
       const beforeStart = async (): Promise<void> => {
         // Before the first start, remove the data with which Docker filled the volume from the
         // image.
         if (emptyDataFolder && !containers.has(node)) await emptyDiskOf(run, node, new Date(0));
-        await disks?.show(node);
+        const { dataFolder } = imageAt(run, node);
+        const placement = { hostname: hostnameOf(spec, node), dataFolder, further };
+        await disks?.show(node, containerStartOf(settings, placement));
       };
       const readOnly = await readOnlyOf(base.files ?? {}, base.image);
       const containerSpec: ContainerSpec = { ...base, mounts, files: readOnly, beforeStart };
@@ -186,9 +191,13 @@ export function nodeContainers(
     all: containers,
     async keepDisks() {
       for (const [node, { container }] of containers) {
-        const disk = await container.getArchive({ path: imageAt(run, node).dataFolder });
-        const path = `${nodeFolder(spec.runFolder, node)}/data.tar`;
-        await pipeline(disk, createWriteStream(path));
+        const folder = nodeFolder(spec.runFolder, node);
+        await keepContainerDisk(
+          container,
+          folder,
+          imageAt(run, node).dataFolder,
+          offDisk.get(node)!,
+        );
       }
     },
   };

@@ -11,6 +11,7 @@ import { setTimeout } from 'node:timers/promises';
 import { environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { Machines, powerLossGaps, type SetPower } from '../disks/machines.ts';
+import type { NodeStart } from '../disks/node-start.ts';
 import { saveDiskImage, serveDisks, type ServedDisks } from '../disks/served/disks-of-servers.ts';
 import { showsDisk } from '../disks/served/mount.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
@@ -24,7 +25,7 @@ export interface DisksOfContainers extends ServedDisks {
   readonly volumes: FurtherVolumes;
   readonly powerLossGaps: readonly string[];
   /** Mounts the node's disk for its container, which exists and is about to start. */
-  show(node: NodeId): Promise<void>;
+  show(node: NodeId, start: NodeStart): Promise<void>;
   /** Unmounts the disk on this host. A started container keeps its mount. */
   hide(node: NodeId): Promise<void>;
   /** Throws an environment error if the running container does not have the disk. */
@@ -60,13 +61,13 @@ export async function disksOfContainers(
       setPower !== undefined,
       'a container keeps the boot_id and the monotonic clock of its host',
     ),
-    async show(node) {
+    async show(node, start) {
       const { disk } = served.of(node);
       await enterBoot(node, await machines.powerOn(node));
       await volumes.copyTo(node, folders.get(node)!);
       // The disk is opened only now, after Docker has filled the volume from the image's data
       // folder.
-      await saveDiskImage(run.spec, node, served.of(node));
+      await saveDiskImage(run.spec, node, served.of(node), start);
       await disk.open();
       await served.lines.watch(node);
       mountedOnHost.add(node);

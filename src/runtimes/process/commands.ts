@@ -12,6 +12,7 @@ import type { ClusterSpec, Version } from '../../core/seams/runtime.ts';
 import { assertionsFolder, withAssertions } from '../assertions/real-nodes.ts';
 import type { Boot } from '../disks/machines.ts';
 import type { PrivateFiles } from '../files/private-files.ts';
+import { startMountsOf } from '../files/start-mounts.ts';
 import { demoEnvironment, launchSpec } from '../launch-spec.ts';
 import type { AddressPlan } from '../network/address-plan.ts';
 import { nodeFlags } from '../node-flags.ts';
@@ -141,6 +142,16 @@ function serverCommand(
   const common = {
     stdinFifo: `${temporaryFolder}+stdin`,
     inherited: inheritedBy(roleAt(spec, node)),
+    start: {
+      command,
+      environment: { TMPDIR: temporaryFolder, ...launched.environment },
+      workingFolder: resolve(workingFolder ?? '.'),
+      dataFolder,
+      temporaryFolder,
+      temporaryFiles,
+      listenHost,
+      mounts: startMountsOf(files?.layout, node, dataFolder),
+    },
   };
   if (!hasHostsFiles())
     return {

@@ -14,6 +14,7 @@ import type { NodeId } from '../../core/model/ids.ts';
 import type { NodeState } from '../../core/seams/runtime.ts';
 import type { NodeAddress } from '../../core/seams/system.ts';
 import { writableLog } from '../../store/raw-logs.ts';
+import type { NodeStart } from '../disks/node-start.ts';
 import type { RunningNode } from '../running-node.ts';
 import {
   cpuSecondsOf,
@@ -40,6 +41,8 @@ export interface NodeCommand {
   readonly address: NodeAddress;
   /** Created before the node starts. */
   readonly dataFolder: string;
+  /** For a server: the same start without the run's confinement. */
+  readonly start?: NodeStart;
   /** The folder for its output. */
   readonly folder: string;
   /** If set, the caller reads its standard output, which is then not written to a file. */

@@ -33,6 +33,7 @@ import { emptyFolder, hasFileNewerThan } from '../disks/model/empty-folder.ts';
 import { disksOfServers, type DisksOfServers } from '../disks/served/disks-of-servers.ts';
 import { addressPlanWithExternal } from '../external/address-plan.ts';
 import { externalLauncher } from '../external/node.ts';
+import { keepVolumes } from '../files/keep-volumes.ts';
 import { privateFilesOf, type PrivateFiles } from '../files/private-files.ts';
 import { directHealthChecks } from '../health.ts';
 import { injectHostFaults, type HostFaultInjector } from '../host-faults.ts';
@@ -260,6 +261,8 @@ async function openStorage(
   const memory = typeof opened === 'string' ? undefined : resources.use(opened);
   const outer = [...toxiproxyIn, ...(memory?.namespace ?? [])];
   const files = await privateFilesOf(spec, supervisor, outer, diskOf, whyNoMounts);
+  if (spec.keepDisks && files.layout)
+    resources.defer(() => keepVolumes(files.layout!, spec.runFolder));
   const prefix = [...outer, ...files.namespace];
   const disks = resources.use(await disksOfServers(spec, supervisor, prefix, machines, signal));
   const memoryGap =

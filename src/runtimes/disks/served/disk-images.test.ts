@@ -1,25 +1,22 @@
 import {
   mkdirSync,
   mkdtempSync,
-  readdirSync,
   readFileSync,
   rmSync,
   statSync,
-  symlinkSync,
+  utimesSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { seededRandom } from '../../../core/random.ts';
-import { holdsSecret } from '../../../redaction/binary.ts';
-import { Redactor } from '../../../redaction/redactor.ts';
 import type { FileInode } from '../model/inodes.ts';
-import { crashImagePath, type DiskImage, DiskImages } from './disk-images.ts';
+import { crashImagePath, type DiskImage, DiskImages, type ImageFile } from './disk-images.ts';
 import { chunkBytes } from './file-store.ts';
 import { importFiles, storeName } from './host-files.ts';
 import { readCrashImage, replaceContent } from './images/plain-folder.ts';
-import { readImage, restoreImage, type SecretTest } from './restore-image.ts';
+import { dataOf, readImage, restoreImage } from './restore-image.ts';
 import { Volume } from './volume.ts';
 
 /** A disk with the empty file `log`, and whatever `fill` writes. */
@@ -48,12 +45,10 @@ function setUp(bytesMax?: number, fill?: (folder: string) => void) {
       replaceContent(join(scratch, 'plain'), readCrashImage(crashImagePath(folder, id)));
       return join(scratch, 'plain');
     },
-    restore: (timeNs: number, hasSecret?: SecretTest) => {
+    restore: (timeNs: number): string => {
       const path = join(scratch, String(timeNs));
-      return {
-        path,
-        leftOut: restoreImage(readImage(folder, timeNs) as DiskImage, path, hasSecret),
-      };
+      restoreImage(readImage(folder, timeNs) as DiskImage, path);
+      return path;
     },
   };
 }
@@ -71,7 +66,7 @@ test('each image has the content of its time, whatever was written or truncated 
     return log.content();
   });
   for (const [time, content] of contents.entries())
-    expect(readFileSync(join(restore(time).path, 'log')).equals(content)).toBe(true);
+    expect(readFileSync(join(restore(time), 'log')).equals(content)).toBe(true);
 });
 
 test('holes, zeros and unchanged data take no space', () => {
@@ -80,7 +75,7 @@ test('holes, zeros and unchanged data take no space', () => {
   log.resize(2 ** 31);
   for (const time of [1, 2, 3]) save(time);
   expect(statSync((readImage(folder, 3) as DiskImage).pool).size).toBe(chunkBytes);
-  const { size, blocks } = statSync(join(restore(3).path, 'log'));
+  const { size, blocks } = statSync(join(restore(3), 'log'));
   expect(size).toBe(2 ** 31);
   expect(blocks * 512).toBeLessThan(4 * chunkBytes);
 });
@@ -96,24 +91,25 @@ test('says why an image is too large or too old', () => {
   expect(readImage(folder, 8)).toEqual({ why: 'it had more than 0.1 MB of data' });
 });
 
-test('leaves out files with secrets, and links that lead outside', () => {
-  const { log, save, restore } = setUp(undefined, (data) => {
-    writeFileSync(join(data, 'settings'), '\0url=redis://ann:Zx81kQp0aa@db\n');
-    writeFileSync(join(data, 'tls'), '-----BEGIN EC PRIVATE KEY-----\n');
-    writeFileSync(
-      join(data, 'values'),
-      '{"Session":"n1-5577006791947779410"}\npassword_encryption = scram-sha-256\n',
-    );
-    symlinkSync('values', join(data, 'current'));
-    symlinkSync('../elsewhere', join(data, 'outside'));
+test("reads a crash image's data in one piece, although its newest pages are saved apart", () => {
+  const { log, saveCrash, folder } = setUp();
+  log.append(Buffer.alloc(chunkBytes + 10, 1));
+  log.sync();
+  log.write(4090, Buffer.alloc(3, 2));
+  saveCrash('all-kept', 0);
+  const image = readCrashImage(crashImagePath(folder, 0));
+  const parts = [...dataOf(image, image.entries[0] as ImageFile)];
+  expect(parts.map((part) => part.equals(log.content()))).toEqual([true]);
+});
+
+test('a crash image keeps the times of folders', () => {
+  const disk = setUp(undefined, (data) => {
+    mkdirSync(join(data, 'snapshot'));
+    writeFileSync(join(data, 'snapshot/state'), '');
+    utimesSync(join(data, 'snapshot'), 1000, 1000);
   });
-  const redactor = new Redactor();
-  redactor.addSecret('hT7q2LmX9w');
-  log.write(chunkBytes - 5, Buffer.from('hT7q2LmX9w'));
-  save(1);
-  const { path, leftOut } = restore(1, (bytes) => holdsSecret(bytes, redactor));
-  expect(leftOut.toSorted()).toEqual(['log', 'outside', 'settings', 'tls']);
-  expect(readdirSync(path).toSorted()).toEqual(['current', 'values']);
+  disk.saveCrash('all-kept', 0);
+  expect(statSync(join(disk.restoreCrash(0), 'snapshot')).mtimeMs).toBe(1_000_000);
 });
 
 test('a crash image has what its state leaves, however the disk changes later', () => {

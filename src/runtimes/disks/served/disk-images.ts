@@ -27,30 +27,37 @@ export interface PooledChunk {
   readonly poolPosition: number;
 }
 
-export type Permissions = Pick<Attributes, 'mode' | 'uid' | 'gid'>;
+export type ImageAttributes = Pick<Attributes, 'mode' | 'uid' | 'gid' | 'modifiedMs'>;
 
-export interface ImageFile extends Permissions {
+export interface ImageFile extends ImageAttributes {
   readonly kind: 'file';
   readonly path: string;
   readonly inode: number;
   readonly size: number;
-  readonly modifiedMs: number;
   /** Where they overlap, the later one counts. */
   readonly chunks: readonly PooledChunk[];
 }
 
+export interface ImageLink extends ImageAttributes {
+  readonly kind: 'link';
+  readonly path: string;
+  readonly target: string;
+}
+
 export type ImageEntry =
   | ImageFile
-  | (Permissions & { readonly kind: 'folder'; readonly path: string })
-  | { readonly kind: 'link'; readonly path: string; readonly target: string };
+  | (ImageAttributes & { readonly kind: 'folder'; readonly path: string })
+  | ImageLink;
 
 export interface DiskImage {
   /** The path of the pool. */
   readonly pool: string;
   readonly dataBytes: number;
-  readonly root: Permissions;
+  readonly root: ImageAttributes;
   /** A folder comes before its content. */
   readonly entries: readonly ImageEntry[];
+  /** The disk had extended attributes, which an image lacks. */
+  readonly hadXattrs: boolean;
 }
 
 /** The content of `TIME.json`. */
@@ -140,12 +147,11 @@ export class DiskImages {
     let dataBytes = 0;
     appendFileSync(this.#poolPath(), '');
     for (const [path, inode] of walk(root)) {
-      const { mode, modifiedMs } = inode.attributes;
-      const type = mode & constants.S_IFMT;
-      if (inode.kind === 'folder') entries.push({ kind: 'folder', path, ...permissionsOf(inode) });
+      const type = inode.attributes.mode & constants.S_IFMT;
+      if (inode.kind === 'folder') entries.push({ kind: 'folder', path, ...attributesOf(inode) });
       else if (type === constants.S_IFLNK) {
         const target = Buffer.from(inode.content().content()).toString();
-        entries.push({ kind: 'link', path, target });
+        entries.push({ kind: 'link', path, target, ...attributesOf(inode) });
       } else if (type === constants.S_IFREG) {
         const chunks: PooledChunk[] = [];
         const overlay = contents?.get(inode.content());
@@ -156,11 +162,17 @@ export class DiskImages {
           chunks.push(chunk);
         }
         const size = overlay?.length ?? inode.size;
-        const file = { path, inode: inode.number, size, modifiedMs, chunks };
-        entries.push({ kind: 'file', ...file, ...permissionsOf(inode) });
+        const file = { path, inode: inode.number, size, chunks };
+        entries.push({ kind: 'file', ...file, ...attributesOf(inode) });
       }
     }
-    return { pool: this.#poolPath(), dataBytes, root: permissionsOf(root), entries };
+    return {
+      pool: this.#poolPath(),
+      dataBytes,
+      root: attributesOf(root),
+      entries,
+      hadXattrs: hasXattrs(root),
+    };
   }
 
   *#chunksWith(overlay: OverlayBytes, inode: FileInode): Generator<PooledChunk> {
@@ -210,10 +222,11 @@ export class DiskImages {
 
 export const crashImagePath = (folder: string, id: number): string => join(folder, `${id}.crash`);
 
-const permissionsOf = ({ attributes: { mode, uid, gid } }: Inode): Permissions => ({
+const attributesOf = ({ attributes: { mode, uid, gid, modifiedMs } }: Inode): ImageAttributes => ({
   mode,
   uid,
   gid,
+  modifiedMs,
 });
 
 const hasXattrs = (root: FolderInode): boolean =>

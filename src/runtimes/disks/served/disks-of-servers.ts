@@ -22,6 +22,7 @@ import type { Supervisor } from '../../supervisor/supervisor.ts';
 import { volumesFolder } from '../further-volumes.ts';
 import { NodeLines } from '../lines/node-lines.ts';
 import type { Machines } from '../machines.ts';
+import { type NodeStart, saveStart } from '../node-start.ts';
 import { trackedCallFaults } from './calls/call-faults.ts';
 import { fileKindsOf } from './damage/disk-copies.ts';
 import { startDiskProcess, type DiskProcess } from './disk-process.ts';
@@ -76,7 +77,7 @@ export async function disksOfServers(
     ...served,
     async mounted(command) {
       const diskProcess = served.of(command.node);
-      await saveDiskImage(spec, command.node, diskProcess);
+      await saveDiskImage(spec, command.node, diskProcess, command.start);
       await diskProcess.disk.open();
       const prefix = diskProcess.prefixIn(command.workingFolder ?? '.');
       const outputFolder = join(supervisor.temporaryFolder, `${command.node}+output`);
@@ -92,8 +93,12 @@ export async function saveDiskImage(
   { imageFolderOf }: ClusterSpec,
   node: NodeId,
   { disk }: DiskProcess,
+  start: NodeStart | undefined,
 ): Promise<void> {
-  if (imageFolderOf) await disk.saveImage(imageFolderOf(node), trueTimeNow());
+  if (imageFolderOf === undefined) return;
+  const timeNs = trueTimeNow();
+  await disk.saveImage(imageFolderOf(node), timeNs);
+  saveStart(imageFolderOf(node), timeNs, start);
 }
 
 /** Empties the disk `$0`, and keeps the folders of further volumes. */

@@ -52,10 +52,11 @@ function importFile(volume: Volume, parent: FolderInode, name: string, path: str
   const existing = tree.child(parent, name);
   const mergesFolders = stats.isDirectory() && existing?.kind === 'folder';
   const inode = mergesFolders ? existing : newInode(volume, stats, path);
-  Object.assign(inode.attributes, attributesOf(stats));
   if (!mergesFolders) volume.change(stats.mtimeMs, { folder: parent, name, inode });
   if (inode.kind === 'folder')
     for (const child of readdirSync(path)) importFile(volume, inode, child, join(path, child));
+  // Each child has changed the time of its folder.
+  Object.assign(inode.attributes, attributesOf(stats));
 }
 
 function newInode({ disk: { tree } }: Volume, stats: Stats, path: string): Inode {

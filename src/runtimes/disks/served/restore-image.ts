@@ -3,8 +3,8 @@ import {
   closeSync,
   existsSync,
   ftruncateSync,
-  futimesSync,
   linkSync,
+  lutimesSync,
   mkdirSync,
   openSync,
   readdirSync,
@@ -13,8 +13,8 @@ import {
   symlinkSync,
   writeSync,
 } from 'node:fs';
-import { isAbsolute, join } from 'node:path';
-import type { PooledChunk, DiskImage, ImageEntry, ImageFile, SavedImage } from './disk-images.ts';
+import { join } from 'node:path';
+import type { PooledChunk, DiskImage, ImageFile, SavedImage } from './disk-images.ts';
 
 /** The times of a node's images, ascending. */
 export const imageTimesIn = (folder: string): number[] =>
@@ -30,27 +30,15 @@ export function readImage(folder: string, timeNs: number): SavedImage {
     : image;
 }
 
-export type SecretTest = (bytes: Buffer) => boolean;
-
-/** A secret may cross from one chunk into the next. */
-const overlapBytes = 4096;
-
-/**
- * Returns the paths that were left out: with `hasSecret`, the files that have one, and links that
- * may lead out of the folder, which an upload of the results would follow. Owners and permissions
- * are those of any new file, so that any reader of the results can read these too.
- */
-export function restoreImage(image: DiskImage, folder: string, hasSecret?: SecretTest): string[] {
+/** Creates the entries with their contents and times, and the owner and mode of any new file. */
+export function restoreImage(image: DiskImage, folder: string): void {
   using stack = new DisposableStack();
   const pool = stack.adopt(openSync(image.pool, 'r'), closeSync);
-  const leftOut: string[] = [];
   const pathsByInode = new Map<number, string>();
   mkdirSync(folder, { recursive: true });
   for (const entry of image.entries) {
     const path = join(folder, entry.path);
-    if (leftOut.some((each) => entry.path.startsWith(`${each}/`))) continue;
-    if (hasSecret && mayLeak(entry, pool, hasSecret)) leftOut.push(entry.path);
-    else if (entry.kind === 'folder') mkdirSync(path);
+    if (entry.kind === 'folder') mkdirSync(path);
     else if (entry.kind === 'link') symlinkSync(entry.target, path);
     else if (pathsByInode.has(entry.inode)) linkSync(pathsByInode.get(entry.inode)!, path);
     else {
@@ -58,24 +46,33 @@ export function restoreImage(image: DiskImage, folder: string, hasSecret?: Secre
       pathsByInode.set(entry.inode, path);
     }
   }
-  return leftOut;
+  // Each new name has changed the time of its folder.
+  for (const { path, modifiedMs } of [...image.entries, { ...image.root, path: '' }])
+    lutimesSync(join(folder, path), modifiedMs / 1000, modifiedMs / 1000);
 }
 
-function mayLeak(entry: ImageEntry, pool: number, hasSecret: SecretTest): boolean {
-  if (hasSecret(Buffer.from(entry.path))) return true;
-  if (entry.kind === 'folder') return false;
-  if (entry.kind === 'link') {
-    const { target } = entry;
-    return isAbsolute(target) || target.split('/').includes('..') || hasSecret(Buffer.from(target));
+/** The content of a file between its holes, each part in one piece. */
+export function* dataOf(image: DiskImage, { chunks }: ImageFile): Generator<Buffer, void> {
+  using stack = new DisposableStack();
+  const pool = stack.adopt(openSync(image.pool, 'r'), closeSync);
+  const parts: { start: number; end: number; chunks: Set<PooledChunk> }[] = [];
+  for (const chunk of chunks.toSorted((a, b) => a.position - b.position)) {
+    if (chunk.position > (parts.at(-1)?.end ?? -1))
+      parts.push({ start: chunk.position, end: chunk.position, chunks: new Set() });
+    const part = parts.at(-1)!;
+    part.end = Math.max(part.end, chunk.position + chunk.length);
+    part.chunks.add(chunk);
   }
-  let window = Buffer.alloc(0);
-  return entry.chunks.some((chunk) => {
-    window = Buffer.concat([window.subarray(-overlapBytes), readChunk(pool, chunk)]);
-    return hasSecret(window);
-  });
+  for (const part of parts) {
+    const bytes = Buffer.alloc(part.end - part.start);
+    // The original order decides where chunks overlap.
+    for (const chunk of chunks.filter((each) => part.chunks.has(each)))
+      readChunk(pool, chunk).copy(bytes, chunk.position - part.start);
+    yield bytes;
+  }
 }
 
-function restoreFile({ size, modifiedMs, chunks }: ImageFile, pool: number, path: string): void {
+function restoreFile({ size, chunks }: ImageFile, pool: number, path: string): void {
   using stack = new DisposableStack();
   const file = stack.adopt(openSync(path, 'wx'), closeSync);
   ftruncateSync(file, size);
@@ -84,7 +81,6 @@ function restoreFile({ size, modifiedMs, chunks }: ImageFile, pool: number, path
     for (let written = 0; written < bytes.length;)
       written += writeSync(file, bytes, written, bytes.length - written, chunk.position + written);
   }
-  futimesSync(file, modifiedMs / 1000, modifiedMs / 1000);
 }
 
 function readChunk(pool: number, { length, poolPosition }: PooledChunk): Buffer {

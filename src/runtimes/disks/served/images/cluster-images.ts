@@ -20,6 +20,7 @@ import type {
 } from '../../../../core/seams/crash-images.ts';
 import { createMutex } from '../../../../network/links/mutex.ts';
 import type { Machines } from '../../machines.ts';
+import { readStart, saveStart } from '../../node-start.ts';
 import { crashImagePath } from '../disk-images.ts';
 import type { DiskProcess } from '../disk-process.ts';
 import { readCrashImage } from './plain-folder.ts';
@@ -99,6 +100,7 @@ export class ClusterImages implements CrashImages {
       mkdirSync(join(folder, node), { recursive: true });
       linkSync(image.pool, pool);
       writeFileSync(join(folder, node, `${timeNs}.json`), JSON.stringify({ ...image, pool }));
+      saveStart(join(folder, node), timeNs, readStart(this.#disks.imageFolderOf(node)));
     }
   }
 

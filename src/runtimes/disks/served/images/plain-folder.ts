@@ -9,7 +9,7 @@ import {
   rmSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import type { DiskImage, Permissions } from '../disk-images.ts';
+import type { DiskImage, ImageAttributes } from '../disk-images.ts';
 import { storeName } from '../host-files.ts';
 import { restoreImage } from '../restore-image.ts';
 
@@ -28,7 +28,7 @@ export function replaceContent(folder: string, image: DiskImage): void {
     if (entry.kind !== 'link') setPermissions(join(folder, entry.path), entry);
 }
 
-function setPermissions(path: string, { mode, uid, gid }: Permissions): void {
+function setPermissions(path: string, { mode, uid, gid }: ImageAttributes): void {
   if (process.getuid?.() === 0) lchownSync(path, uid, gid);
   chmodSync(path, mode & 0o7777);
 }
