@@ -1,4 +1,7 @@
-/** `BUG` is `keeps-leading`, `no-fence` or `never-returns`. `FLUSH_MS` buffers the workers' log. */
+/**
+ * `BUG` is `keeps-leading`, `no-fence`, `never-returns` or `never-releases`. `FLUSH_MS` buffers the
+ * workers' log. With `QUIET`, that has neither generations nor acts.
+ */
 import { defineConfig, defineSystem, defineWorkload, type RoleDefinition } from 'dsp-harness';
 
 const role = (name: string): RoleDefinition => ({
@@ -7,6 +10,7 @@ const role = (name: string): RoleDefinition => ({
     HOST: listenHost,
     BUG: process.env['BUG'] ?? '',
     FLUSH_MS: process.env['FLUSH_MS'] ?? '',
+    QUIET: process.env['QUIET'] ?? '',
   }),
   ports: { client: 8080 },
 });
@@ -22,8 +26,8 @@ const billing = defineSystem({
       dependsOn: ['locks', 'ledger'],
       patterns: ['lease'],
       events: {
-        'lock-acquired': { log: /got lease (?<generation>\d+)/ },
-        'lock-used': { log: 'billing starts' },
+        'lock-acquired': { log: /got lease ?(?<generation>\d+)?/ },
+        ...(!process.env['QUIET'] && { 'lock-used': { log: 'billing starts' } }),
         'lock-released': { log: 'lost lease' },
       },
     },

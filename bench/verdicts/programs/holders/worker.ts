@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { serve } from '../shared/serve.ts';
 import { call } from './call.ts';
 
-const { BUG: bug, FLUSH_MS: flushMs } = process.env;
+const { BUG: bug, FLUSH_MS: flushMs, QUIET: isQuiet } = process.env;
 const owner = randomUUID();
 /** Less than the lease, which the service counts from a later moment. */
 const trustMs = 1500;
@@ -29,6 +29,7 @@ async function renew(): Promise<void> {
     held = { ...held, untilMs: sentMs + trustMs };
   if (
     held &&
+    bug !== 'never-releases' &&
     (performance.now() >= held.untilMs || (generation ?? held.generation) !== held.generation)
   ) {
     log(`lost lease ${held.generation}`);
@@ -36,7 +37,7 @@ async function renew(): Promise<void> {
   }
   if (generation === undefined) hasResigned = bug === 'never-returns';
   if (typeof generation !== 'number' || performance.now() >= sentMs + trustMs) return;
-  if (held === undefined) log(`got lease ${generation}`);
+  if (held === undefined) log(isQuiet ? 'got lease' : `got lease ${generation}`);
   held = { generation, untilMs: sentMs + trustMs };
 }
 
@@ -46,7 +47,7 @@ async function bill(): Promise<void> {
   if (held === undefined || performance.now() >= held.untilMs) return;
   // The run's number fences this worker's own earlier requests too.
   const token = bug === 'no-fence' ? 0 : held.generation * 1e6 + ++runs;
-  log('billing starts');
+  if (!isQuiet) log('billing starts');
   const orders = await call<number[]>('ledger', '/pending', { token });
   if (orders.length > 0) await call('ledger', '/bill', { token, orders });
 }
