@@ -77,6 +77,7 @@ export const delivery = {
 
   // The ledger takes out what is owed. These show what a queue delivers beyond that.
   finalReads: (_, keys) => acknowledging(inOrder(keys.map((key) => ({ ...receive, key })))),
+  firstWrite: (key, value) => ({ f: 'enqueue', key, value }),
   openLedger: (options) =>
     new OwedMessages(
       'receive',

@@ -61,6 +61,7 @@ export const revisions = {
   finalReads: ({ random }) => sequence([readEveryKey(random, hotKeys), watch.finalReads()]),
   readOf,
   readChangesSince: watchSince,
+  firstWrite: (key, value) => ({ f: 'write', key, value }),
 
   client: (session) => ({
     ...watch.client(session),
