@@ -234,6 +234,14 @@ describe('scoring', () => {
     expect(score(pair, 'twin', { ...observed(0), output })).toBe(twin);
   });
 
+  test('an unknown sweep has found a bug only if it prints the expected warning', () => {
+    const pair = pairWith('a', { expected: { warning: 'half done' } });
+    const warned = { ...observed(2), output: 'half done' };
+    expect(score(pair, 'broken', warned)).toBe('found');
+    expect(score(pair, 'twin', warned)).toBe('unknown');
+    expect(score(pair, 'broken', { ...warned, output: '' })).toBe('unknown');
+  });
+
   test('one run in ten may miss the bug', () => {
     const results = [resultWith({ outcome: 'missed' }), ...Array<Result>(9).fill(resultWith({}))];
     expect(isAsExpected(loss, results)).toBe(true);

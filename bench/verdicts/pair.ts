@@ -56,7 +56,7 @@ const pairFile = z.strictObject({
     twinHint: pattern.optional(),
     /** What dsp must print about the twin, such as a warning or an assumption. */
     twinText: pattern.optional(),
-    /** For a bug that dsp can only suspect: both sides pass, and the broken one prints this. */
+    /** For a bug that dsp can only suspect: only the broken side prints this, and may exit 2. */
     warning: pattern.optional(),
     /** For a cluster that cannot be tested: dsp stops before the load, and prints this. */
     refusal: pattern.optional(),

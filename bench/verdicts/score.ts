@@ -38,6 +38,8 @@ export function score({ expected }: Pair, side: Side, observation: Observation):
   if (exitCode === 0) return scorePass(expected, side, output);
   const isUndecided = exitCode === 2 || exitCode === 64;
   if (isUndecided && side === 'twin' && expected.twinHint?.test(output)) return 'passed';
+  // A whole sweep is unknown if what dsp warns of has kept it from testing a declared promise.
+  if (exitCode === 2 && side === 'broken' && expected.warning?.test(output)) return 'found';
   if (exitCode === 2) return 'unknown';
   if (exitCode !== 1) return 'error';
   if (side === 'twin') return 'accused';

@@ -12,6 +12,8 @@ const labels: Readonly<Record<string, RegExp>> = {
   'mapped-writes': /writes through mmap$/,
   membership: /^nodes that leave$/,
   'other-workloads': /^the calls /,
+  'outside-control': /^whether data is kept outside the disks$/,
+  'outside-state': /^power losses of the data outside the disks$/,
   partition: /^dsp's own partitions$/,
   'posix-disk': /^losses that only POSIX allows$/,
   reboot: /^a real reboot$/,

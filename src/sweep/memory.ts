@@ -19,6 +19,8 @@ interface SweepMemory {
   readonly images: ImageKnowledge;
   /** The history of the current cluster until its steps begin, if it may record crash images. */
   setUpEntries?: Entry[] | undefined;
+  /** Of the current cluster, once its steps have begun. */
+  recorder?: ImageRecorder | undefined;
   pendingImages?: PendingImages | undefined;
 }
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
 import { hasRedis, startRedis } from '../support/queue.ts';
@@ -26,6 +26,36 @@ async function sweep(
 
 const whyUntested = ({ sweep: rows }: VerdictFile): string | undefined =>
   rows!.find(({ id }) => id === 'crash-images')?.why;
+
+const durabilityOf = ({ promises }: VerdictFile) =>
+  promises!.find(({ name }) => name === 'durability');
+
+describe.runIf(canServeDisks())('the control of power losses', { timeout: 300_000 }, () => {
+  const survived = 'n1 kept a write that was on none of the disks';
+
+  test('makes a whole sweep unknown, also in shards and in dsp check', full, async () => {
+    vi.stubEnv('BUG', 'no-sync');
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const run = await sweep(`--jobs 2 --skip ${otherFaults},crash-point`, 'side-copies');
+    expect(run, run.summary).toMatchObject({ verdict: 'unknown', reason: 'vacuous' });
+    expect(run.summary).toContain(survived);
+    expect(durabilityOf(run)).toMatchObject({ status: 'not-tested' });
+    expect((await dsp(`check ${run.folder}`)).exitCode).toBe(2);
+  });
+
+  test('leaves the credit of a store that only writes a copy elsewhere', full, async () => {
+    const run = await sweep('--only power-loss:all', 'side-copies');
+    expect(durabilityOf(run)).toMatchObject({ status: 'held' });
+    expect(run.sweep!.map(({ id }) => id)).toEqual(['calm', 'power-loss:all']);
+  });
+
+  test('says so if the nodes refuse the older disks, and accuses none', full, async () => {
+    const run = await sweep('--only power-loss:all --option outside=count');
+    expect(run.verdict, run.summary).toBe('valid');
+    expect(durabilityOf(run)).toMatchObject({ status: 'held' });
+    expect(run.sweep!.find(({ id }) => id === 'outside-control')?.why).toContain('do not work');
+  });
+});
 
 describe.runIf(canServeDisks())('crash images', { timeout: 300_000 }, () => {
   test('a correct store passes on each, and --keep keeps its own disk', async () => {

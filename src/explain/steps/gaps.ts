@@ -18,6 +18,16 @@ const descriptions: Readonly<Record<string, readonly [what: string, next: string
       '`--depth all` tries every point in every state. `dsp explain states` lists their names.',
       'docs/reference/disks.md#what-a-power-loss-leaves',
     ],
+    'outside-state': [
+      'A write survived although it was on none of the disks, so no power loss could have lost one',
+      'Keep all data in `dataFolder`, including logs of writes and backups that a node restores by itself.',
+      'docs/reference/disks.md#data-outside-the-disks',
+    ],
+    'outside-control': [
+      'dsp could not check that the nodes keep their data on the disks, where a power loss reaches it',
+      'Read the reason, and check that the server keeps all its data in `dataFolder`.',
+      'docs/reference/disks.md#data-outside-the-disks',
+    ],
     reboot: [
       'A power loss kept some state of the machine that a real reboot would reset',
       'Read the reason, and check that recovery does not rely on that state.',

@@ -19,6 +19,7 @@ import {
 } from '../../core/promises/registry.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import type { Gap } from '../verdict/sweep-required.ts';
+import { outsideRemedy, whyNothingCanBeLost } from './outside-state.ts';
 import { isViolation } from './violations.ts';
 
 export function promiseFields(
@@ -60,7 +61,9 @@ function promiseAccount(
     if (isDisclaimed(promise)) return { ...base, status: 'not-promised' };
     const testing = (rows ?? []).filter((row) => row.promises?.includes(name));
     const passed = testing.filter((row) => statusOf(row) === 'passed');
+    const outside = name === 'durability' ? whyNothingCanBeLost(plan, rows ?? []) : undefined;
     const why =
+      (outside && `${outside}: ${outsideRemedy}`) ??
       (testing.length > 0 ? whyInDoubt(promise, violations) : whyWorkloadCannot(promise, plan)) ??
       whyUnjudged(promise, checks) ??
       (passed.length > 0 ? undefined : (promise.definition.untested ?? noStepPassed));
@@ -115,6 +118,13 @@ export function whyPromiseUntested(plan: Plan, rows: readonly StepResult[]): Gap
   const isPart =
     sweepOnly in options || sweepScenario in options || sweep?.isFurther || sweep?.continued;
   if (promises === undefined || isPart) return undefined;
+  const outside = whyNothingCanBeLost(plan, rows);
+  if (outside !== undefined && promises.origins.durability === 'declared')
+    return [
+      'vacuous',
+      `no power loss has tested the promise durability: ${outside}`,
+      outsideRemedy,
+    ];
   // A failed step counts, or the gate could not accept its violation.
   const ran = rows.filter((row) => statusOf(row) === 'passed' || statusOf(row) === 'failed');
   const tested = new Set(ran.flatMap((row) => row.promises ?? []));

@@ -49,6 +49,7 @@ export class Discovery {
     const { images, setUpEntries } = memory;
     memory.setUpEntries = undefined;
     this.#images = setUpEntries && new ImageRecorder(run, controls, auditor, images, setUpEntries);
+    memory.recorder = this.#images;
     this.points = learnsCrashPoints(this.system)
       ? new LearnedPoints(cluster, controls, images.steps, share, memory.points)
       : undefined;

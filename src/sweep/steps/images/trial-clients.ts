@@ -19,14 +19,14 @@ const keysOfOtherNodes = 8;
 export class TrialClients {
   /** The keys that the trial has written. */
   readonly written = new Set<Key>();
+  /** The nodes that serve clients, the suspect first. */
+  readonly nodes: readonly NodeId[];
   readonly #run: ActiveRun;
-  /** The suspect first. */
-  readonly #nodes: readonly NodeId[];
   #pinnedTo: NodeId | undefined;
 
   constructor(run: ActiveRun, suspect: NodeId) {
     this.#run = run;
-    this.#nodes = clientNodes(run.cluster.topology)
+    this.nodes = clientNodes(run.cluster.topology)
       .filter((node) => !run.resolved.system.withoutClients?.includes(node))
       .toSorted((a, b) => Number(b === suspect) - Number(a === suspect));
   }
@@ -34,8 +34,8 @@ export class TrialClients {
   /** Resolves with whether some node has accepted a write. */
   async write(): Promise<boolean> {
     const { trials, resolved } = this.#run;
-    for (const node of this.#nodes) {
-      const results = await this.#at(node, [trials('recover')]);
+    for (const node of this.nodes) {
+      const results = await this.at(node, [trials('recover')]);
       const writes = results.filter((each) => each.type === 'ok' && !isRead(operationKindOf(each)));
       for (const key of writes.flatMap(
         (each) => each.key ?? resolved.workload.keysOf?.(each) ?? [],
@@ -48,10 +48,10 @@ export class TrialClients {
 
   /** Resolves with whether some node has served that, or the workload has no such reads. */
   async readChangesSince(history: readonly Entry[]): Promise<boolean> {
-    for (const node of this.#nodes) {
+    for (const node of this.nodes) {
       const reads = this.#run.resolved.workload.readChangesSince?.(history);
       if (reads === undefined) return true;
-      const results = await this.#at(node, [reads]);
+      const results = await this.at(node, [reads]);
       if (results.every(isResponse)) return true;
     }
     return false;
@@ -63,9 +63,9 @@ export class TrialClients {
    */
   reader(keys: readonly Key[], needsEveryNode: boolean): () => Promise<boolean> {
     const unread = new Set(keys);
-    const unvisited = new Set(this.#nodes);
+    const unvisited = new Set(this.nodes);
     return async () => {
-      for (const node of this.#nodes) {
+      for (const node of this.nodes) {
         if (unread.size === 0 && !unvisited.has(node)) continue;
         const wanted = unread.size > 0 ? unread : new Set(keys.slice(0, keysOfOtherNodes));
         const failures = await this.#read(node, wanted);
@@ -77,24 +77,8 @@ export class TrialClients {
     };
   }
 
-  /** Removes the keys that were read from the set, and resolves with the failures. */
-  async #read(node: NodeId, keys: Set<Key>): Promise<Entry[]> {
-    const { plan, cluster, resolved } = this.#run;
-    const { workload } = resolved;
-    const threads = Math.ceil(plan.concurrency / clientNodes(cluster.topology).length);
-    const count = Math.min(readersMax, threads, Math.ceil(keys.size / keysOfOtherNodes));
-    const shares = Map.groupBy(keys, (_, index) => index % count).values();
-    const readers = Array.from(shares, (share) =>
-      sequence((n) => (n < share.length ? once(workload.readOf!(share[n]!)) : undefined)),
-    );
-    const results = await this.#at(node, readers);
-    for (const read of results.filter(({ type }) => type === 'ok'))
-      for (const key of [read.key ?? workload.keysOf?.(read) ?? []].flat()) keys.delete(key);
-    return results.filter(({ type }) => type !== 'ok');
-  }
-
   /** Gives each generator a client of the node until it fails, and resolves with the results. */
-  async #at(node: NodeId, generators: readonly Generator[]): Promise<Entry[]> {
+  async at(node: NodeId, generators: readonly Generator[]): Promise<Entry[]> {
     const { plan, cluster, clients, interpreter, observations, signal } = this.#run;
     const all = clientNodes(cluster.topology);
     if (node !== this.#pinnedTo) interpreter.renewProcesses();
@@ -107,5 +91,21 @@ export class TrialClients {
     observations.collectInto(entries);
     await interpreter.interpret(onEachClient(byThread), signal);
     return entries.filter(({ type }) => type !== 'invoke');
+  }
+
+  /** Removes the keys that were read from the set, and resolves with the failures. */
+  async #read(node: NodeId, keys: Set<Key>): Promise<Entry[]> {
+    const { plan, cluster, resolved } = this.#run;
+    const { workload } = resolved;
+    const threads = Math.ceil(plan.concurrency / clientNodes(cluster.topology).length);
+    const count = Math.min(readersMax, threads, Math.ceil(keys.size / keysOfOtherNodes));
+    const shares = Map.groupBy(keys, (_, index) => index % count).values();
+    const readers = Array.from(shares, (share) =>
+      sequence((n) => (n < share.length ? once(workload.readOf!(share[n]!)) : undefined)),
+    );
+    const results = await this.at(node, readers);
+    for (const read of results.filter(({ type }) => type === 'ok'))
+      for (const key of [read.key ?? workload.keysOf?.(read) ?? []].flat()) keys.delete(key);
+    return results.filter(({ type }) => type !== 'ok');
   }
 }

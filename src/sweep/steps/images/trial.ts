@@ -20,7 +20,7 @@ import type { Nemesis } from '../../../core/seams/nemesis.ts';
 import { hostDate, nsPerMs, nsPerSecond, sleep, trueTimeNow } from '../../../core/time.ts';
 import type { Branch } from '../../../run/clusters/branches.ts';
 import type { Interpreter } from '../../../run/interpreter/interpreter.ts';
-import { type ActiveRun, openRun } from '../../../run/phases/active-run.ts';
+import type { ActiveRun } from '../../../run/phases/active-run.ts';
 import { renewSessions } from '../../../run/phases/final-keys.ts';
 import { watchHost, type HostWatch } from '../../../run/phases/host-lateness.ts';
 import { occupiedMs } from '../../../run/phases/thread-time.ts';
@@ -41,6 +41,7 @@ import { type ReadableImage, recordingOf } from './recorded-image.ts';
 import type { ImageRecorder } from './recorder.ts';
 import { withFinalReads, type Screen, type Screening } from './screen.ts';
 import { TrialClients } from './trial-clients.ts';
+import { killAll, openTrialRun } from './trial-run.ts';
 
 const retryMs = 30;
 /** A node that fails its reads for longer is left to the closing phases. */
@@ -192,36 +193,21 @@ export class ImageTrial implements AsyncDisposable {
     await this.#resources.disposeAsync();
   }
 
-  /** The watchers of the recording cluster must not see its nodes go back in time. */
   #open(): ActiveRun {
-    const { plan, resolved, cluster, runFolder, calm, checks, trials } = this.#recorder.run;
-    const { userCode, program, signal, stopNow } = this.#recorder.run;
-    const run = openRun(
-      {
-        plan,
-        resolved: { ...resolved, nemeses: [crashOf(this.#image), nemeses.kill] },
-        cluster,
-        runFolder,
-        calm,
-        checks: checks.filter(
-          ({ checker }) => checker !== ruleChecker && !plan.invariants?.includes(checker),
-        ),
-        userCode,
-        program,
-        signal,
-        stopNow,
-        isVirtual: false,
-        originNs: this.#originNs,
-        earlier: this.#entries,
-        record: (entry) => {
-          this.#entries.push(entry);
-          this.#hasProblem ||= entry.f === nodeExited || problemIn(entry) !== undefined;
-        },
-        onStart() {},
+    const { run } = this.#recorder;
+    const { plan, resolved, checks } = run;
+    return openTrialRun(run, {
+      resolved: { ...resolved, nemeses: [crashOf(this.#image), nemeses.kill] },
+      checks: checks.filter(
+        ({ checker }) => checker !== ruleChecker && !plan.invariants?.includes(checker),
+      ),
+      originNs: this.#originNs,
+      earlier: this.#entries,
+      record: (entry) => {
+        this.#entries.push(entry);
+        this.#hasProblem ||= entry.f === nodeExited || problemIn(entry) !== undefined;
       },
-      { ...plan, keepsHistory: false },
-    );
-    return { ...run, trials, usesDatabases: undefined };
+    });
   }
 
   async #inject(family: string, f: 'start' | 'stop'): Promise<void> {
@@ -273,10 +259,6 @@ export class ImageTrial implements AsyncDisposable {
     }
     return false;
   }
-}
-
-export async function killAll({ cluster: { nodes } }: ActiveRun): Promise<void> {
-  await Promise.all(nodes.ids.map((node) => nodes.kill(node)));
 }
 
 /** Reports the power loss that the image stands for. Its healing starts the nodes. */

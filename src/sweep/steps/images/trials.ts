@@ -15,7 +15,8 @@ import { mostVariedFirst } from './order.ts';
 import { lostFilesOf, type ReadableImage, type RecordedImage } from './recorded-image.ts';
 import type { ImageRecorder } from './recorder.ts';
 import { Screen } from './screen.ts';
-import { ImageTrial, killAll, type TrialContext } from './trial.ts';
+import { killAll } from './trial-run.ts';
+import { ImageTrial, type TrialContext } from './trial.ts';
 
 /** One bug may fail most images, and each costs a whole run. */
 const branchesMax = 6;
