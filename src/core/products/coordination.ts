@@ -148,5 +148,11 @@ export const hazelcast: Product = {
       promise: { reads: 'eventual' },
       source: 'https://docs.hazelcast.com/hazelcast/latest/architecture/data-partitioning',
     },
+    {
+      promise: { partitions: 'may-lose-writes' },
+      source:
+        'https://docs.hazelcast.com/hazelcast/latest/network-partitioning/split-brain-recovery',
+      remark: 'Both sides of a partition accept writes, and the merge keeps one value of each key.',
+    },
   ],
 };

@@ -18,6 +18,7 @@ const withoutSynchronousCommit: SourcedPromise = {
 
 const patroniModes = 'https://patroni.readthedocs.io/en/latest/replication_modes.html';
 const synchronousMode = setting('synchronous_mode', `${on}|quorum`);
+const unreplicatedCommits = setting('synchronous_commit', `${off}|local`);
 
 const patroni: Variant = {
   title: 'Patroni',
@@ -36,12 +37,20 @@ const patroni: Variant = {
       when: synchronousMode,
       isTested: true,
     },
+    { promise: { partitions: 'may-lose-writes' }, source: patroniModes },
+    {
+      promise: { partitions: 'keeps-writes' },
+      source: patroniModes,
+      when: synchronousMode,
+      isTested: true,
+    },
+    { promise: { partitions: 'may-lose-writes' }, source: patroniModes, when: unreplicatedCommits },
     { ...withoutSync, when: allOf(synchronousMode, withoutSync.when!) },
     {
       promise: { durability: 'none' },
       source: patroniModes,
       remark: 'A failover loses the commits that did not wait for a standby.',
-      when: setting('synchronous_commit', `${off}|local`),
+      when: unreplicatedCommits,
     },
     { promise: { failover: true }, source: patroniModes, isTested: true },
   ],
@@ -60,6 +69,10 @@ const repmgr: Variant = {
       source: 'https://www.repmgr.org/docs/current/repmgr-concepts.html',
       remark:
         'It leaves the fencing of an old primary to you, and does not promise to keep commits in a failover.',
+    },
+    {
+      promise: { partitions: 'may-lose-writes' },
+      source: 'https://www.repmgr.org/docs/current/repmgr-concepts.html',
     },
     {
       promise: { failover: true },
@@ -85,6 +98,7 @@ const pgAutoFailover: Variant = {
       source: autoFailoverFaults,
       remark: 'After a timeout, it promotes a standby that has not caught up.',
     },
+    { promise: { partitions: 'may-lose-writes' }, source: autoFailoverFaults },
     {
       promise: { failover: { seconds: 180 } },
       source: autoFailoverFaults,
@@ -103,6 +117,7 @@ const stolon: Variant = {
       source: 'https://github.com/sorintlab/stolon',
       remark: 'Replication is asynchronous, unless you have changed that with stolonctl.',
     },
+    { promise: { partitions: 'may-lose-writes' }, source: 'https://github.com/sorintlab/stolon' },
     { promise: { failover: true }, source: 'https://github.com/sorintlab/stolon' },
   ],
 };

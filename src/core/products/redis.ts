@@ -10,6 +10,7 @@ const asynchronousReplication = (source: string): SourcedPromise[] => [
     source,
     remark: 'Replication is asynchronous, so a failover loses acknowledged writes.',
   },
+  { promise: { partitions: 'may-lose-writes' }, source },
 ];
 
 const valkey: Variant = {

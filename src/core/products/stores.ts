@@ -104,6 +104,12 @@ export const minio: Product = {
   client: 'program',
   images: 'minio',
   port: 9000,
+  promises: [
+    {
+      promise: { reads: 'read-after-write' },
+      source: 'https://github.com/minio/minio/blob/master/docs/distributed/README.md',
+    },
+  ],
 };
 
 export const couchdb: Product = {
@@ -122,6 +128,11 @@ export const couchdb: Product = {
       promise: { reads: 'eventual' },
       source: 'https://docs.couchdb.org/en/stable/cluster/theory.html',
       remark: 'A node without a quorum goes on serving reads and writes.',
+    },
+    {
+      promise: { partitions: 'may-lose-writes' },
+      source: 'https://docs.couchdb.org/en/stable/replication/conflicts.html',
+      remark: 'It keeps conflicting revisions, but a plain read may return the earlier one.',
     },
   ],
 };

@@ -142,6 +142,8 @@ describe('settings', () => {
       ),
     ],
     ["durability: 'power-loss'", patroni('synchronous_mode: true\n')],
+    ["partitions: 'keeps-writes'", patroni('synchronous_mode: true\n')],
+    ["partitions: 'may-lose-writes'", patroni('synchronous_mode: false\n')],
     ["durability: 'none'", patroni('ttl: 30 # synchronous_mode: true\n')],
     ["durability: 'none'", patroni('synchronous_mode: true\nsynchronous_commit: "local"\n')],
     ["durability: 'kill'", patroni("fsync: 'off'\nsynchronous_mode: true\n")],
@@ -180,6 +182,9 @@ test.for<[string, string]>([
   ['pingcap/tidb', "isolation: 'read-committed'"],
   ['couchdb', "reads: 'eventual'"],
   ['hazelcast/hazelcast', "reads: 'eventual'"],
+  ['hazelcast/hazelcast', "partitions: 'may-lose-writes'"],
+  ['redis', "partitions: 'may-lose-writes'"],
+  ['minio/minio', "reads: 'read-after-write'"],
 ])('%s promises %s', ([image, promise]) => {
   expect(promisesOf(nodes(image, 'hostname: n#'))).toContain(promise);
 });
