@@ -6,7 +6,7 @@ const numberOf = (member: string): string => member.slice(1);
 
 const zookeeper = defineSystem({
   description: 'ZooKeeper servers, each of which answers reads from what it has',
-  command: ({ members }) => [
+  command: ({ members, options }) => [
     server,
     'clientPort=2181',
     // A server that has not heard the leader for two seconds serves no clients.
@@ -14,7 +14,7 @@ const zookeeper = defineSystem({
     'syncLimit=4',
     'initLimit=20',
     'admin.enableServer=false',
-    'snapCount=200', // So low that a short run takes snapshots.
+    `snapCount=${options['snap-count'] ?? 200}`,
     ...members.map((member) => `server.${numberOf(member)}=${member}:2888:3888`),
   ],
   environment: ({ id, listenHost, dataFolder }) => ({
@@ -26,6 +26,9 @@ const zookeeper = defineSystem({
   logs: 'zookeeper',
   patterns: ['leader-and-followers', 'generation-clock', 'high-water-mark'],
   events: { 'snapshot-taken': { file: 'version-2/snapshot.*' } },
+  options: {
+    'snap-count': 'the most transactions between snapshots; few, so that a short run takes some [200]',
+  },
   stockClient: 'zookeeper',
   promises: { durability: 'power-loss', failover: true },
 });
