@@ -136,6 +136,7 @@ export const kafka: Product = {
       promise: { durability: 'minority-kill' },
       source: 'https://kafka.apache.org/documentation/#replication',
       remark: 'It acknowledges before it syncs, and needs one in-sync replica to stay alive.',
+      isTested: true,
     },
     {
       promise: { durability: 'none' },
@@ -143,7 +144,16 @@ export const kafka: Product = {
       remark: 'An unclean election may choose a replica that lacks acknowledged records.',
       when: uncleanElections,
     },
-    { promise: { failover: true }, source: 'https://kafka.apache.org/documentation/#replication' },
+    {
+      promise: { partitions: 'may-lose-writes' },
+      source: 'https://kafka.apache.org/documentation/#design_uncleanleader',
+      when: uncleanElections,
+    },
+    {
+      promise: { failover: true },
+      source: 'https://kafka.apache.org/documentation/#replication',
+      isTested: true,
+    },
   ],
   variants: [redpanda],
 };

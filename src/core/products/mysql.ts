@@ -39,8 +39,9 @@ const galera: Variant = {
       promise: { durability: 'minority-kill' },
       source: galeraQuorum,
       remark: 'Galera may need an operator once it has lost its majority.',
+      isTested: true,
     },
-    { promise: { failover: true }, source: galeraQuorum },
+    { promise: { failover: true }, source: galeraQuorum, isTested: true },
   ],
 };
 
