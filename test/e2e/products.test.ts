@@ -61,7 +61,7 @@ const products: readonly Product[] = [
     title: 'Galera',
     need: 'mysql',
     program: 'mariadbd',
-    only: 'kill:one,partition:one,restart-in-turn:one',
+    only: 'kill:follower,partition:one,restart-in-turn:one',
   },
   {
     system: 'zookeeper',
