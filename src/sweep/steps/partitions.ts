@@ -106,7 +106,7 @@ async function cutShape(context: ScriptContext<PartitionShapeName>): Promise<voi
  * Treats each node as if it led. The likeliest one comes first, because a follower that returns may
  * start an election, and hand the lead to a node that has had its turn.
  */
-async function cutEachNode({ cluster, controls, role }: ScriptContext): Promise<void> {
+async function cutEachNode({ cluster, until, controls, role }: ScriptContext): Promise<void> {
   const { order, scope } = await controls.membersOf(role);
   const presumed = controls.environment.placement.presumedLeader();
   const turns = leaderFirst({ order, leader: order.find((node) => node === presumed) });
@@ -118,6 +118,9 @@ async function cutEachNode({ cluster, controls, role }: ScriptContext): Promise<
     if (role.servesClients) await awaitRequestsAt(controls, node);
     await cluster.heal('partition');
     if (!(await controls.requireWrites(5))) return;
+    // The others accept writes before this node has rejoined. The next cut would then leave no
+    // majority, and the system would be blamed for it.
+    if (node !== turns.at(-1)) await until.recovered();
   }
   const without = replaced.length === 0 ? 'none of them' : replaced.toSorted().join(', ');
   controls.observe(`each node was cut off; writes went on without ${without}`);
