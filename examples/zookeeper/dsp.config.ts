@@ -14,7 +14,7 @@ const zookeeper = defineSystem({
     'syncLimit=4',
     'initLimit=20',
     'admin.enableServer=false',
-    `snapCount=${options['snap-count'] ?? 200}`,
+    `snapCount=${options['snap-count'] ?? 200}`, // So low that a short run takes snapshots.
     ...members.map((member) => `server.${numberOf(member)}=${member}:2888:3888`),
   ],
   environment: ({ id, listenHost, dataFolder }) => ({
@@ -27,7 +27,7 @@ const zookeeper = defineSystem({
   patterns: ['leader-and-followers', 'generation-clock', 'high-water-mark'],
   events: { 'snapshot-taken': { file: 'version-2/snapshot.*' } },
   options: {
-    'snap-count': 'the most transactions between snapshots; few, so that a short run takes some [200]',
+    'snap-count': 'the most transactions between two snapshots [200]',
   },
   stockClient: 'zookeeper',
   promises: { durability: 'power-loss', failover: true },
