@@ -1,0 +1,17 @@
+import { defineConfig, defineSystem } from 'dsp-harness';
+import { connectToRegisters } from '../../programs/shared/client.ts';
+
+const store = defineSystem({
+  options: { bug: { description: 'the planted bug [none]', values: ['unsynced-copy'] } },
+  command: ['node', 'server.ts'],
+  environment: ({ listenHost, dataFolder, options }) => ({
+    HOST: listenHost,
+    DATA: dataFolder,
+    BUG: options['bug'] ?? '',
+  }),
+  ports: { client: 8080 },
+  offers: ['get', 'put'],
+  connect: connectToRegisters,
+});
+
+export default defineConfig({ systems: { store }, system: 'store', nodes: 1 });
