@@ -78,6 +78,14 @@ test("a service's step is tried in rounds", async () => {
 });
 
 describe.runIf(canServeDisks())('on served disks', { timeout: 400_000 }, () => {
+  test('the command of a failed crash image records images again, and fails', async () => {
+    const cwd = join(programs, 'imaged-log');
+    const broken = 'sweep --rate 50 --seed 1 --depth first --option bug=replies-first';
+    const command = tryStepIn(await run(`${broken} --only crash-images:load`, 1, cwd));
+    expect(command).toContain('sweep.tries=10 ');
+    expect(await run(command, 1, cwd)).toContain('stopped at the violation');
+  });
+
   test.for([
     ['imaged-log', 'crash-images:load', 3],
     ['identity', 'first-start+before-write:identity.new', 3],
