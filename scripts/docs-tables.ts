@@ -16,6 +16,7 @@ import { shippedPages } from './reference/pages.ts';
 import { stepFamiliesTable } from './tables/sweep-steps.ts';
 import { callsTable } from './tables/calls.ts';
 import { code, codes, codesOrDash, type Row } from './tables/cells.ts';
+import { earnedTable } from './tables/earned.ts';
 import {
   checkersTable,
   crashStatesTable,
@@ -92,6 +93,7 @@ const tables: Readonly<Record<string, (entries: Entries, selected?: string) => r
   findings: (_, selected) => findingsTable(selected),
   checkers: (_, selected) => checkersTable(selected),
   promises: promisesTable,
+  earned: earnedTable,
   unknownReasons: unknownReasonsTable,
   rules: rulesTable,
   verdicts: verdictsTable,

@@ -23,7 +23,7 @@ jobs:
           ${{ fromJSON(
           (github.ref_type == 'tag' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch')
           && '["quick", "campaign", "checkers", "cli", "demo", "docker", "drivers", "explore",
-          "products", "report", "runtimes", "services", "simulator", "verdicts"]'
+          "products", "promises", "report", "runtimes", "services", "simulator", "verdicts"]'
           || '["quick"]') }}
     # The runner supplies only the kernel and Docker; .ci/in-container brings Debian and its servers.
     # A job's `container` would not do, because it gets the runner's Docker socket, and the tests

@@ -52,6 +52,18 @@ describe('counter', () => {
     expect(await verdictOf('counter', [...inc, '1 invoke read', '1 ok read 1'])).toBe('valid');
   });
 
+  test('reads may disagree about an open increment, unless they must be monotonic', async () => {
+    const lines = [...inc, '0 invoke inc', '1 invoke read', '1 ok read 2', '2 invoke read'];
+    const monotonic = { monotonic: true };
+    expect(await verdictOf('counter', [...lines, '2 ok read 1'])).toMatch(/^valid/);
+    expect(await verdictOf('counter', [...lines, '2 ok read 2'], monotonic)).toMatch(/^valid/);
+    expect(await verdictOf('counter', [...lines, '2 ok read 1'], monotonic)).toBe(
+      'invalid (safety): stale-read',
+    );
+    const withDecrement = [...lines, '3 invoke dec', '2 ok read 1'];
+    expect(await verdictOf('counter', withDecrement, monotonic)).toMatch(/^valid/);
+  });
+
   test('an increment that failed does not count, one that is open or unknown may', async () => {
     const first = ['0 invoke add 10', '0 ok add 10'];
     const lines = [...first, '0 invoke add 5', '0 info add 5', '1 invoke add 2', '1 fail add 2'];

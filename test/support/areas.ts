@@ -8,6 +8,7 @@ const below = (folders: string): string => `{${folders.split(' ').join(',')}}/**
 const areas: Readonly<Record<string, readonly string[]>> = {
   drivers: [e2e('*drivers* *versions* *sdks* examples postgresql redis-sentinel stock-clients')],
   products: ['test/e2e/products.test.ts'],
+  promises: ['test/{e2e/,}promise-*.test.ts'],
   verdicts: ['test/{e2e/,}scoreboard*.test.ts'],
   explore: [
     'src/services/explore/**/*.test.ts',
@@ -58,6 +59,7 @@ const quick = [
   'src/report/make-report.long.test.ts',
   'src/runtimes/clocks/machine-code.long.test.ts',
   'test/posted-histories.long.test.ts',
+  'test/promise-*.long.test.ts',
   'workloads/workloads.long.test.ts',
 ];
 

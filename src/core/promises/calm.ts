@@ -2,6 +2,7 @@
 import { fields } from '../data/fields.ts';
 import type { CalmBounds } from '../model/calm.ts';
 import type { PromiseDefinition } from './definition.ts';
+import { hasAnyCheck } from './progress.ts';
 
 export const calm: PromiseDefinition<CalmBounds> = {
   what: 'Without a fault, the system keeps these [bounds](docs/reference/availability.md#a-calm-cluster)',
@@ -20,10 +21,9 @@ export const calm: PromiseDefinition<CalmBounds> = {
   ],
 
   // Only reads of what was written, at every node, can disagree.
-  isJudgedBy({ checks }, { agreeWithinSeconds }) {
-    const has = (name: string): boolean => checks.some(({ checker }) => checker === name);
-    return agreeWithinSeconds === undefined || (has('converged') && !has('members'));
-  },
+  isJudgedBy: (workload, { agreeWithinSeconds }) =>
+    agreeWithinSeconds === undefined ||
+    (hasAnyCheck(workload, 'converged') && !hasAnyCheck(workload, 'members')),
   whyUnjudged(checks, bounds) {
     const result = checks.find(({ checker }) => checker === 'calm');
     const judged = result?.figures?.['boundsJudgedMax'] ?? 0;

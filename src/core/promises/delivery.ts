@@ -2,6 +2,7 @@
 import { deliveries, type Delivery } from '../model/promises.ts';
 import type { CheckerSpec } from '../seams/checker.ts';
 import type { PromiseDefinition } from './definition.ts';
+import { mayBeByDesign } from './losses.ts';
 import { isAmong } from './values.ts';
 
 const checkers = ['delivery', 'total-queue'];
@@ -25,9 +26,9 @@ export const delivery: PromiseDefinition<Delivery> = {
 
   isBrokenBy: ({ checker }) => checkers.includes(checker),
   isDoubtedBy: ({ checker }) => checkers.includes(checker),
-  weakerFor({ finding, isLoss }, value) {
-    if (isLoss) return 'at-most-once';
-    const isRepeated = finding.type === 'duplicated-element' && value === 'exactly-once';
+  weakerFor(violation, value) {
+    if (violation.isLoss) return mayBeByDesign(violation) ? 'at-most-once' : undefined;
+    const isRepeated = violation.finding.type === 'duplicated-element' && value === 'exactly-once';
     return isRepeated ? 'at-least-once' : undefined;
   },
 };

@@ -1,7 +1,7 @@
 /** `failover`: a lost leader is replaced in time. `src/sweep/steps/failover.ts` judges it. */
 import type { Promises } from '../model/promises.ts';
 import type { PromiseDefinition } from './definition.ts';
-import { stopsProgress } from './progress.ts';
+import { hasAnyCheck, stopsProgress } from './progress.ts';
 import { hasOnly, isBoolean } from './values.ts';
 
 export const failover: PromiseDefinition<NonNullable<Promises['failover']>> = {
@@ -16,6 +16,9 @@ export const failover: PromiseDefinition<NonNullable<Promises['failover']>> = {
   accepts: (value) => isBoolean(value) || hasOnly('seconds', value),
   samples: [true, { seconds: 4 }],
   disclaimer: false,
+
+  // A new leader must accept a write, and `membership` only reads.
+  isJudgedBy: (workload) => !hasAnyCheck(workload, 'members'),
 
   isBrokenBy: ({ finding }) => finding.type === 'leader-not-replaced',
   isDoubtedBy: stopsProgress,

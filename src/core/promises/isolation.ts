@@ -1,5 +1,6 @@
 /** `isolation`: the level that transactions keep. */
-import type { PromiseDefinition } from './definition.ts';
+import type { JudgingWorkload, PromiseDefinition } from './definition.ts';
+import { mayBeByDesign } from './losses.ts';
 
 const withOrders = (level: string): string[] => [
   level,
@@ -19,17 +20,22 @@ const levels = [
 
 const checkers = ['list-append', 'rw-register', 'weak-isolation', 'bank', 'scans', 'long-fork'];
 
-/**
- * The levels that a workload can tell from the next weaker ones. `append` can do so for all. `bank`
- * cannot for `serializable`, for example, because write skew changes no total.
- */
-const levelsOfWorkloads: Readonly<Record<string, readonly string[]>> = {
-  'write-read': levels,
-  'write-skew': levels,
-  'long-fork': levels,
-  bank: levels,
-  scan: levels,
-};
+/** Each provokes one anomaly, and passes a store that has only others. So do `bank` and `scan`. */
+const narrowWorkloads = new Set(['write-skew', 'long-fork']);
+
+/** Only lists show the order of writes that no read separates, which these levels are about. */
+const needsLists = (level: string): boolean => /uncommitted$|^strong-.*read-committed$/.test(level);
+
+function isJudgedBy({ name, checks }: JudgingWorkload, level: string): boolean {
+  const judging = needsLists(level) ? ['list-append'] : ['list-append', 'rw-register'];
+  return (
+    !narrowWorkloads.has(name) &&
+    checks.some(
+      ({ checker, options }) =>
+        judging.includes(checker) && (options?.['consistency'] ?? 'strict-serializable') === level,
+    )
+  );
+}
 
 const commonLevels = ['serializable', 'snapshot-isolation', 'repeatable-read', 'read-committed'];
 
@@ -38,7 +44,7 @@ export const isolation: PromiseDefinition<string> = {
   values: "a level, such as `'snapshot-isolation'`",
   assumed:
     "`'strict-serializable'`, or what the [SQL client](docs/guides/drivers.md#isolation) assumes",
-  needs: 'a workload of transactions that shows its anomalies, such as `append`',
+  needs: 'the workload `append`, or for most levels `write-read`',
 
   expected: "a level such as 'serializable'",
   words: levels,
@@ -49,18 +55,19 @@ export const isolation: PromiseDefinition<string> = {
   optionsOf: (value) => ({ consistency: value }),
   fromOptions: (options) => options['consistency'],
   checkers,
-  isJudgedBy: ({ name, checks }, value) =>
-    checks.some(({ checker }) => checkers.includes(checker)) &&
-    (!Object.hasOwn(levelsOfWorkloads, name) || levelsOfWorkloads[name]!.includes(value)),
+  isJudgedBy,
   isTestedBy: ({ kind }) => kind !== 'calm',
 
-  isBrokenBy: ({ checker }) => checkers.includes(checker),
+  // `scans` demands fresh rows at every level.
+  isBrokenBy: ({ checker, finding }, level) =>
+    checkers.includes(checker) &&
+    (finding.type !== 'not-linearizable' || /^(strict|strong(?!-session))/.test(level)),
   isDoubtedBy: ({ checker }) => checkers.includes(checker),
-  weakerFor({ checks, isLoss }) {
-    const broken = checks.flatMap((check) =>
+  weakerFor(violation) {
+    const broken = violation.checks.flatMap((check) =>
       check.isolation ? [...check.isolation.not, ...check.isolation.alsoNot] : [],
     );
-    if (isLoss || broken.length === 0) return undefined;
+    if (violation.isLoss || !mayBeByDesign(violation) || broken.length === 0) return undefined;
     return commonLevels.find((level) => !broken.includes(level));
   },
 };

@@ -4,7 +4,7 @@ import { missingAppendOf } from '../findings/isolation.ts';
 import type { CheckResult, Finding } from '../findings/verdict.ts';
 import type { Promises } from '../model/promises.ts';
 import type { CheckerSpec } from '../seams/checker.ts';
-import type { JudgingWorkload } from './definition.ts';
+import type { JudgingWorkload, Violation } from './definition.ts';
 
 const lossTypes = new Set(['lost-element', 'lost-record', 'lost-value', 'lost-message']);
 
@@ -21,14 +21,21 @@ export const isCrash = (family: string): boolean =>
 export const isSeparation = (family: string): boolean =>
   ['partition', 'pause', 'bad-link', 'hung-disk'].includes(family);
 
+/**
+ * Whether the violation may be what the system does by design. After a crash, a wrong clock or a
+ * damaged disk it may as well be lost data that looks like a stale read or a weak isolation level.
+ */
+export const mayBeByDesign = ({ families }: Violation): boolean =>
+  families.every((family) => isSeparation(family) || family === 'slow-disk');
+
 type Options = NonNullable<CheckerSpec['options']>;
 const always = (): boolean => true;
 
 /** The checkers that fail if acknowledged writes vanish, and the options with which they do. */
 const checkersOfLosses: Readonly<Record<string, (options: Options) => boolean>> = {
-  linearizable: ({ staleReads }) => staleReads !== true,
+  // Slots are decided in bursts, so a crash may meet no recent decision.
+  linearizable: ({ model }) => model !== 'decree',
   'lost-commits': always,
-  set: always,
   'set-full': always,
   counter: always,
   'unique-ids': always,
@@ -39,7 +46,6 @@ const checkersOfLosses: Readonly<Record<string, (options: Options) => boolean>> 
   revisions: always,
   'list-append': ({ consistency = 'strict-serializable' }) => consistency === 'strict-serializable',
   'rw-register': ({ consistency = 'strict-serializable' }) => consistency === 'strict-serializable',
-  snapshots: always,
   scans: always,
   'external-times': always,
   siblings: always,

@@ -4,7 +4,7 @@ import type { Finding } from '../findings/verdict.ts';
 import { readLevels, type Reads } from '../model/promises.ts';
 import type { CheckerSpec } from '../seams/checker.ts';
 import type { PromiseDefinition } from './definition.ts';
-import { isCrash, isSeparation, showsLosses } from './losses.ts';
+import { mayBeByDesign, showsLosses } from './losses.ts';
 import { hasOnly, isAmong } from './values.ts';
 
 /** The steps that wait until a bound has passed, and then read what was written before. */
@@ -51,7 +51,7 @@ export const reads: PromiseDefinition<Reads> = {
   isJudgedBy: (workload, value) =>
     workload.checks.some((check) => optionCheckedBy(check) === optionOf(value)) &&
     // Nodes also agree if none of them ever shows a write.
-    showsLosses(workload),
+    (value !== 'eventual' || showsLosses(workload)),
 
   isTestedBy: ({ kind }, value) =>
     typeof value === 'object' ? isAmong(Object.values(boundSteps), kind) : kind !== 'calm',
@@ -60,15 +60,14 @@ export const reads: PromiseDefinition<Reads> = {
     checkers.includes(checker) && (value === 'linearizable' || !sessionAnomalies.has(finding.type)),
   isDoubtedBy: ({ checker, finding }) =>
     [...checkers, 'lost-commits'].includes(checker) && !sessionAnomalies.has(finding.type),
-  // A node that has lost its data to a damaged disk is no replica that lags by design.
-  weakerFor: ({ finding, isLoss, families }, value) =>
-    value !== 'eventual' && isStaleRead(finding) && !isLoss && families.every(mayCauseLag)
+  weakerFor: (violation, value) =>
+    value !== 'eventual' &&
+    isStaleRead(violation.finding) &&
+    !violation.isLoss &&
+    mayBeByDesign(violation)
       ? 'eventual'
       : undefined,
 };
-
-const mayCauseLag = (family: string): boolean =>
-  isCrash(family) || isSeparation(family) || family === 'clock' || family === 'slow-disk';
 
 export const isStaleRead = (finding: Finding): boolean =>
   titleOf(finding) === staleReadTitle || ['stale-read', 'counter-too-low'].includes(finding.type);

@@ -1,9 +1,9 @@
 /** `survives`: each fault of disks that a system copes with is a promise of its own. */
 import { failsRead } from '../faults/fault-families.ts';
 import type { SurvivableFault } from '../model/promises.ts';
-import type { PromiseDefinition, PromiseSentences } from './definition.ts';
+import type { JudgingWorkload, PromiseDefinition, PromiseSentences } from './definition.ts';
 import { showsLosses, whyLossesUnjudged } from './losses.ts';
-import { stopsProgress } from './progress.ts';
+import { hasAnyCheck, stopsProgress } from './progress.ts';
 import { isStaleRead } from './reads.ts';
 
 const servedDisks = 'disks that dsp can serve, which `dsp doctor` checks';
@@ -27,7 +27,24 @@ const listed = (fault: SurvivableFault, what: string, needs: string) =>
     samples: [true],
   }) satisfies Partial<PromiseDefinition<true>>;
 
-const keepsData = { isJudgedBy: showsLosses, whyUnjudged: whyLossesUnjudged };
+/** The checkers of workloads that name no write which a healthy system must accept. */
+const withoutDueWrites = [
+  'unique-ids',
+  'lock',
+  'watch',
+  'revisions',
+  'detection',
+  'members',
+  'bank',
+  'siblings',
+];
+
+const keepsData = {
+  // A queue is almost empty between steps, so its disk has little to lose.
+  isJudgedBy: (workload: JudgingWorkload) =>
+    showsLosses(workload) && !hasAnyCheck(workload, 'total-queue', 'delivery'),
+  whyUnjudged: whyLossesUnjudged,
+};
 
 /** A stale read needs no damage, so it is no evidence against the promise. */
 const damage = (fault: SurvivableFault, what: string, needs: string): PromiseDefinition<true> => ({
@@ -55,6 +72,7 @@ export const survivedFaults: Readonly<Record<SurvivableFault, PromiseDefinition<
       "Writes go on within the time of a failover while one node's disk hangs",
       servedDisks,
     ),
+    isJudgedBy: (workload) => !hasAnyCheck(workload, ...withoutDueWrites),
     isBrokenBy: ({ finding }) => finding.type === 'blocked-by-disk',
     isDoubtedBy: stopsProgress,
   },

@@ -148,7 +148,7 @@ export const clusterFindings: FindingGroup = {
       page: 'docs/reference/disks.md#the-first-start',
     },
     'allowed-loss': {
-      what: "Acknowledged writes were lost after a fault, which `durability: 'none'` allows",
+      what: "Acknowledged writes were lost after a fault, which `durability: 'none'` or `partitions: 'may-lose-writes'` allows",
       effect: 'note',
       next: 'Nothing, unless the system should promise more.',
       page: 'docs/guides/your-own-system.md#durability',

@@ -6,8 +6,6 @@ import { statusOf } from '../../core/findings/sweep-account.ts';
 import type { StepResult } from '../../core/findings/sweep-table.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { sweepScenario } from '../../core/model/scenarios.ts';
-import { sweepOnly } from '../../core/model/sweep.ts';
 import type { PlacedViolation } from '../../core/promises/definition.ts';
 import { whyUndecided } from '../../core/promises/losses.ts';
 import {
@@ -18,7 +16,7 @@ import {
   type StatedPromise,
 } from '../../core/promises/registry.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
-import type { Gap } from '../verdict/sweep-required.ts';
+import { isPartOfSweep, type Gap } from '../verdict/sweep-required.ts';
 import { outsideRemedy, whyNothingCanBeLost } from './outside-state.ts';
 import { isViolation } from './violations.ts';
 
@@ -91,7 +89,7 @@ export const isJudgedIn = (
 ): boolean => isJudgedBy(promise, { name: workload, checks });
 
 const whyWorkloadCannot = (promise: StatedPromise, plan: Plan): string | undefined =>
-  isJudgedIn(plan, promise) ? undefined : `no check of the workload ${plan.workload} can break it`;
+  isJudgedIn(plan, promise) ? undefined : `the workload ${plan.workload} could miss a violation`;
 
 function whyInDoubt(
   { definition }: StatedPromise,
@@ -114,10 +112,8 @@ const whyUnjudged = (
  * workload has asked for a part of it.
  */
 export function whyPromiseUntested(plan: Plan, rows: readonly StepResult[]): Gap | undefined {
-  const { promises, options, sweep } = plan;
-  const isPart =
-    sweepOnly in options || sweepScenario in options || sweep?.isFurther || sweep?.continued;
-  if (promises === undefined || isPart) return undefined;
+  const { promises } = plan;
+  if (promises === undefined || isPartOfSweep(plan)) return undefined;
   const outside = whyNothingCanBeLost(plan, rows);
   if (outside !== undefined && promises.origins.durability === 'declared')
     return [

@@ -34,6 +34,7 @@ import type { Plan } from '../../core/model/plan.ts';
 import { isUserScenario } from '../../core/model/scenarios.ts';
 import { repeatsSteps } from '../../core/model/sweep-tries.ts';
 import { breachTypes, crashImages, damageTypes, omissionCauses } from '../../core/model/sweep.ts';
+import { boundSteps } from '../../core/promises/reads.ts';
 import type { Outline, StepCounts } from '../../judge/outline.ts';
 import { recordingOfBranch, skippedByOption } from '../plan/sweep-settings.ts';
 import { otherFaultCommand, singleStepCommand } from '../plan/test-command.ts';
@@ -229,7 +230,7 @@ function missedOutcome(span: StepSpan, counts: StepCounts, calm: StepCounts): Ou
   if (span.fault === 'give-up')
     return counts.timedOut > 0 ? undefined : { outcome, why: 'no client had to give up' };
   const faults = faultTimeline(marksBeforeAudit(span));
-  if (isUserScenario(span)) return vainFaultOutcome(faults);
+  if (isUserScenario(span) || span.fault === boundSteps.connected) return vainFaultOutcome(faults);
   if (faults.some((fault) => fault.outcome === 'installed' && fault.miss === undefined))
     return undefined;
   // Prefer why an installed fault missed, then why the nemesis could not install it.
@@ -237,7 +238,7 @@ function missedOutcome(span: StepSpan, counts: StepCounts, calm: StepCounts): Ou
   return { outcome, why: last?.miss?.why ?? last?.evidence.why ?? 'no fault was confirmed' };
 }
 
-/** A user's scenario may have no fault at all, but each nemesis that it uses must hit something. */
+/** For a step that may have no fault at all. Each nemesis that it does use must hit something. */
 function vainFaultOutcome(faults: readonly Fault[]): Outcome | undefined {
   const installed = faults.filter(({ outcome }) => outcome === 'installed');
   if (faults.length > 0 && installed.length === 0)

@@ -143,7 +143,9 @@ export class LearnedPoints {
     // Later recordings will cover most of the crashes that are still among these.
     const skipsCrashes = isFirstRound && (awaitsImages || this.#imaged.size > 0);
     const due = runnable.filter(({ step }) => !skipsCrashes || step.way !== 'crash');
-    return this.#queue.next(due, isFirstRound);
+    const isPromised = this.#controls.environment.promises.survives?.includes('io-error');
+    const owed = isPromised ? this.#queue.nextFailedRead(due) : undefined;
+    return owed ?? this.#queue.next(due, isFirstRound);
   }
 
   #begin(candidate: PointCandidate | undefined): void {

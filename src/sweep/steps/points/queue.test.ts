@@ -113,3 +113,19 @@ test('after a state has broken a cluster, the next one tries the others first', 
   expect(dueAt(other).at(-1)).toBe('data-lost');
   expect(queue.failed(rest, outcome)).toBeUndefined();
 });
+
+test('a promise gets failed reads until one has been reached', () => {
+  const queue = new PointQueue('first', new TriedStates('first'));
+  const reachable = ['write:log', 'read:log', 'stat:log', 'open:log'].map((name) => ({
+    call: parseDiskCall(name)!,
+    origin: {},
+  }));
+  const candidates = candidatesOf(reachable, false);
+  const tried = [false, true].map((isReached) => {
+    const next = queue.nextFailedRead(candidates)!;
+    queue.done(next, { isReached, slowness: 1 });
+    return pointNameOf(next.step).id;
+  });
+  expect(tried).toEqual(['fail-read:log', 'fail-open:log']);
+  expect(queue.nextFailedRead(candidates)).toBeUndefined();
+});

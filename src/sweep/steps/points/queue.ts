@@ -3,6 +3,7 @@
  * redundant. It takes the likeliest within a budget, and counts the rest.
  */
 import { diskCallName } from '../../../core/faults/crash-point.ts';
+import { failsRead } from '../../../core/faults/fault-families.ts';
 import type { StepStates, SweepDepth, SweepMarks } from '../../../core/model/sweep.ts';
 import { budgetOfSweep, pointBudgets } from './budgets.ts';
 import { failsStoring, type PointCandidate } from './candidates.ts';
@@ -65,6 +66,13 @@ export class PointQueue {
       .map((candidate) => ({ candidate, score: scoreOf(candidate) }))
       .toSorted((a, b) => b.score - a.score)
       .find(({ candidate }) => this.#statesOf(candidate.step)?.due.length !== 0)?.candidate;
+  }
+
+  /** A failed read whatever it costs, until one has been reached: a promise depends on it. */
+  nextFailedRead(candidates: readonly PointCandidate[]): PointCandidate | undefined {
+    const reads = candidates.filter(({ step }) => failsRead(pointNameOf(step)));
+    if (reads.some(({ step }) => this.#outcomes.get(idOf(step))?.isReached)) return undefined;
+    return this.#untried(reads).toSorted((a, b) => b.worth - a.worth)[0];
   }
 
   done({ step, cost }: PointCandidate, outcome: PointOutcome): void {
