@@ -2,7 +2,7 @@
 import { fields } from '../data/fields.ts';
 import type { CalmBounds } from '../model/calm.ts';
 import type { PromiseDefinition } from './definition.ts';
-import { hasAnyCheck } from './progress.ts';
+import { hasAnyCheck, refusesByItself } from './progress.ts';
 
 export const calm: PromiseDefinition<CalmBounds> = {
   what: 'Without a fault, the system keeps these [bounds](docs/reference/availability.md#a-calm-cluster)',
@@ -20,10 +20,12 @@ export const calm: PromiseDefinition<CalmBounds> = {
     { agreeWithinSeconds: 2 },
   ],
 
-  // Only reads of what was written, at every node, can disagree.
-  isJudgedBy: (workload, { agreeWithinSeconds }) =>
-    agreeWithinSeconds === undefined ||
-    (hasAnyCheck(workload, 'converged') && !hasAnyCheck(workload, 'members')),
+  isJudgedBy(workload, { failureShareMax, agreeWithinSeconds }) {
+    if (failureShareMax !== undefined && refusesByItself(workload)) return false;
+    // Only reads of what was written, at every node, can disagree.
+    const comparesReads = hasAnyCheck(workload, 'converged') && !hasAnyCheck(workload, 'members');
+    return agreeWithinSeconds === undefined || comparesReads;
+  },
   whyUnjudged(checks, bounds) {
     const result = checks.find(({ checker }) => checker === 'calm');
     const judged = result?.figures?.['boundsJudgedMax'] ?? 0;

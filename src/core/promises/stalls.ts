@@ -1,6 +1,6 @@
 /** `stallSecondsMax`: a connected majority makes progress. The check `availability` judges it. */
 import type { PromiseDefinition } from './definition.ts';
-import { hasAnyCheck, stopsProgress } from './progress.ts';
+import { hasAnyCheck, refusesByItself, stopsProgress } from './progress.ts';
 import { isPositive } from './values.ts';
 
 export const stallSecondsMax: PromiseDefinition<number> = {
@@ -13,8 +13,8 @@ export const stallSecondsMax: PromiseDefinition<number> = {
   accepts: isPositive,
   samples: [4],
 
-  // These get some responses without a quorum: from one node, or from the client itself.
-  isJudgedBy: (workload) => !hasAnyCheck(workload, 'lock', 'detection', 'snapshots', 'siblings'),
+  // A single node says whom it suspects, without a quorum.
+  isJudgedBy: (workload) => !refusesByItself(workload) && !hasAnyCheck(workload, 'detection'),
   // Every step waits for recovery, so any of them outlasts a stall.
   isTestedBy: ({ kind }) => kind !== 'calm',
 
