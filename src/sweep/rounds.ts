@@ -1,5 +1,5 @@
 /** Decides whether a cluster performs its selected steps once more (ADR 50). */
-import { needsClusterPerTry } from '../core/model/sweep-tries.ts';
+import { needsClusterPerTry } from '../core/model/once-only-steps.ts';
 import type { SweepState } from './state.ts';
 import type { Step } from './step.ts';
 

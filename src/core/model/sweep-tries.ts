@@ -2,8 +2,6 @@
  * A sweep with tries repeats its selected steps until a pass means something (ADR 50). A try is one
  * performance of each step, with its recovery and audit. One cluster makes several, in rounds.
  */
-import { isUserScenario } from './scenarios.ts';
-import { calmStep, crashImages, type SweepStep } from './sweep.ts';
 
 /** The option that `--tries` sets. */
 export const sweepTries = 'sweep.tries';
@@ -52,15 +50,3 @@ export const withRounds = <Repeated extends WithOptions>(
   ...plan,
   options: { ...withoutTries(plan).options, [sweepRounds]: String(rounds) },
 });
-
-/** These steps change a cluster for good, or run outside of its load. */
-const onceOnly = {
-  faults: [calmStep.fault, crashImages, 'new-address'],
-  groups: ['first start', 'damaged disks', 'versions'],
-};
-
-/** A user's script may count on a cluster that it has not met before, and has its own `repeat`. */
-export const needsClusterPerTry = (step: SweepStep): boolean =>
-  isUserScenario(step) ||
-  onceOnly.faults.includes(step.fault) ||
-  onceOnly.groups.includes(step.group ?? '');

@@ -10,7 +10,7 @@ import { withLastingStep } from '../../core/history/lasting-step.ts';
 import { spanAt, type StepSpan } from '../../core/history/sweep-spans.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
-import { needsClusterPerTry } from '../../core/model/sweep-tries.ts';
+import { needsClusterPerTry } from '../../core/model/once-only-steps.ts';
 import { nsPerSecond } from '../../core/time.ts';
 import { singleStepCommand, testCommand } from '../plan/test-command.ts';
 
