@@ -112,9 +112,11 @@ describe('blame', () => {
 
   test('a loss in a partition is offered a weaker promise only with weak reads', async () => {
     const traits = { commitsAlone: true } as const;
-    expect(await sweep('partition:leader-alone', { traits, workload: 'set' })).toMatchObject({
+    const steps = 'power-loss:all,partition:leader-alone';
+    expect(await sweep(steps, { traits, workload: 'set' })).toMatchObject({
+      passed: ['calm', 'power-loss:all'],
       partitions: 'broken',
-      durability: expect.stringMatching(/^not-tested/),
+      durability: inDoubt,
     });
     expect(await sweep('partition:leader-alone', { traits, ...eventualSet })).toMatchObject({
       partitions: "broken, partitions: 'may-lose-writes'",

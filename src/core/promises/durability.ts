@@ -56,7 +56,7 @@ export const durability: PromiseDefinition<Durability> = {
   // A node that cannot start again serves none of its writes.
   isBrokenBy: ({ isLoss, families, exit }) =>
     isLoss ? families.some(isCrash) : exit?.isDuringStart === true && isCrash(exit.family),
-  isDoubtedBy: ({ finding }) => finding.faults?.some(isCrash) ?? isLoss(finding),
+  isDoubtedBy: ({ finding }) => isLoss(finding) || finding.faults?.some(isCrash) === true,
   weakerFor,
 };
 

@@ -39,7 +39,11 @@ export function workloadsNeededBy(
   // A client may know only the steps that the transactions of its own workload have.
   const safe = runnable.filter((each) => each === workload || ![each, workload].every(transacts));
   const needed = new Set<Workload>();
-  for (const promise of promisesIn(promises).filter((each) => !isDisclaimed(each))) {
+  // The first becomes a system's default, so a promise about certain calls chooses first.
+  const stated = promisesIn(promises)
+    .filter((each) => !isDisclaimed(each))
+    .toSorted((a, b) => Number(!a.definition.checkers) - Number(!b.definition.checkers));
+  for (const promise of stated) {
     const judges = (each: Workload): boolean =>
       isJudgedBy(promise, { name: each.name, checks: each.checks(options) });
     const found = [...needed, ...safe].find(judges);

@@ -14,7 +14,7 @@ import { promisesAtRisk } from './promises-at-risk.ts';
 import { idsOf } from './system.fixture.ts';
 import { assumedSystem } from './system.ts';
 
-function promising(declared: Promises, option: object = {}) {
+function promising(declared: Promises, option: object = {}, workload = 'register') {
   const etcd = { ...builtIn.systems['etcd']!, documented: {}, declared };
   const definitions = { ...builtIn, systems: { etcd } };
   const config = configSchema.parse({
@@ -22,6 +22,7 @@ function promising(declared: Promises, option: object = {}) {
     runtime: 'docker',
     nodes: 3,
     nemesis: ['sweep'],
+    workload,
     option,
   });
   const plan = withNeededWorkloads(makePlan(settingsFromConfig(config), definitions), definitions);
@@ -71,6 +72,12 @@ test('a promise brings the workload that tests it, or is refused', () => {
     'revisions',
   ]);
   expect(() => promising({ isolation: 'serializable' })).toThrow('offers no calls that test it');
+});
+
+test('a workload that cannot show a lost write gets a round of one that can', () => {
+  const { plan } = promising({ durability: 'kill' }, {}, 'convergence');
+  expect(furtherWorkloadsOf(plan)).toEqual(['register']);
+  expect(furtherWorkloadsOf(promising({ durability: 'kill' }, {}, 'set').plan)).toEqual([]);
 });
 
 test('patterns imply promises, a declaration overrides them, and an option overrides that', () => {
