@@ -19,7 +19,9 @@ const writesWanted = 20;
 /** A longer wait would be most of a sweep. */
 const boundSecondsMax = 300;
 
-function boundSecondsOf({ plan }: SweptSystem): number | undefined {
+/** Undefined without a bound, and for a workload that takes none. */
+function boundSecondsOf({ plan, resolved }: SweptSystem): number | undefined {
+  if (!('stale-ms-max' in resolved.workload.options)) return undefined;
   const reads = plan.promises?.values.reads;
   return typeof reads === 'object' ? reads.staleMsMax / 1000 : undefined;
 }
