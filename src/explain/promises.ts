@@ -1,12 +1,12 @@
 /** The promises that a system can declare. */
 import { isSurvivable } from '../core/model/promises.ts';
 import type { PromiseSentences } from '../core/promises/definition.ts';
-import { promiseFields } from '../core/promises/registry.ts';
+import { definitionsByField } from '../core/promises/registry.ts';
 import { survivedFaults, survivesSentences } from '../core/promises/survives.ts';
 import { topicOf } from './explanation.ts';
 
 export const promiseDescriptions: Readonly<Record<string, PromiseSentences>> = {
-  ...promiseFields,
+  ...definitionsByField,
   survives: survivesSentences,
   ...survivedFaults,
 };

@@ -2,12 +2,12 @@
 import { z } from 'zod';
 import { promiseStatuses } from '../core/findings/promise-results.ts';
 import { promiseOrigins, survivableFaults, type Promises } from '../core/model/promises.ts';
-import { promiseFields } from '../core/promises/registry.ts';
+import { definitionsByField } from '../core/promises/registry.ts';
 import { object, stringList, text } from './read-json.ts';
 
 const origin = z.enum(promiseOrigins, promiseOrigins.join(', '));
 
-const valueSchemas = Object.entries(promiseFields).map(([name, definition]) => [
+const valueSchemas = Object.entries(definitionsByField).map(([name, definition]) => [
   name,
   z.custom((value) => definition.accepts(value), definition.expected).exactOptional(),
 ]);

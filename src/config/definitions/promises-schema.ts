@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { fields } from '../../core/data/fields.ts';
 import { usageError } from '../../core/errors.ts';
 import { survivableFaults, type Promises } from '../../core/model/promises.ts';
-import { promiseFields } from '../../core/promises/registry.ts';
+import { definitionsByField } from '../../core/promises/registry.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import { shown } from '../../core/text/shown.ts';
 import { calmSchema } from './calm.ts';
@@ -11,7 +11,7 @@ import { checkDefinition, is, isNonEmptyString } from './check-definition.ts';
 import type { SystemDefinition } from './define-system.ts';
 
 /** `checkWords` checks the strings, because its error names the nearest valid one. */
-const fieldSchemas = Object.entries(promiseFields).map(([name, definition]) => [
+const fieldSchemas = Object.entries(definitionsByField).map(([name, definition]) => [
   name,
   is(
     definition.expected,
@@ -49,7 +49,7 @@ export function checkPromises(configPath: string, definition: Promising): void {
 type Worded = Readonly<{ words?: readonly string[] }>;
 
 function checkWords(field: string, promises: Promises): void {
-  const definitions = { ...promiseFields, survives: { words: survivableFaults } };
+  const definitions = { ...definitionsByField, survives: { words: survivableFaults } };
   for (const [name, { words: valid = [] }] of Object.entries<Worded>(definitions)) {
     const words = [fields(promises)[name]].flat().filter(isNonEmptyString);
     const wrong = words.find((word) => !valid.includes(word));

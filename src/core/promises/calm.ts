@@ -1,8 +1,8 @@
 /** `calm`: bounds that hold while no fault is active. */
 import { fields } from '../data/fields.ts';
 import type { CalmBounds } from '../model/calm.ts';
+import { hasAnyCheck, refusesLocally } from './checks.ts';
 import type { PromiseDefinition } from './definition.ts';
-import { hasAnyCheck, refusesByItself } from './progress.ts';
 
 export const calm: PromiseDefinition<CalmBounds> = {
   what: 'Without a fault, the system keeps these [bounds](docs/reference/availability.md#a-calm-cluster)',
@@ -21,7 +21,7 @@ export const calm: PromiseDefinition<CalmBounds> = {
   ],
 
   isJudgedBy(workload, { failureShareMax, agreeWithinSeconds }) {
-    if (failureShareMax !== undefined && refusesByItself(workload)) return false;
+    if (failureShareMax !== undefined && refusesLocally(workload)) return false;
     // Only reads of what was written, at every node, can disagree.
     const comparesReads = hasAnyCheck(workload, 'converged') && !hasAnyCheck(workload, 'members');
     return agreeWithinSeconds === undefined || comparesReads;

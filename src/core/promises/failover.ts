@@ -1,7 +1,8 @@
 /** `failover`: a lost leader is replaced in time. `src/sweep/steps/failover.ts` judges it. */
 import type { Promises } from '../model/promises.ts';
+import { hasAnyCheck } from './checks.ts';
 import type { PromiseDefinition } from './definition.ts';
-import { hasAnyCheck, stopsProgress } from './progress.ts';
+import { stopsProgress } from './progress.ts';
 import { hasOnly, isBoolean } from './values.ts';
 
 export const failover: PromiseDefinition<NonNullable<Promises['failover']>> = {

@@ -4,6 +4,7 @@ import { missingAppendOf } from '../findings/isolation.ts';
 import type { CheckResult, Finding } from '../findings/verdict.ts';
 import type { Promises } from '../model/promises.ts';
 import type { CheckerSpec } from '../seams/checker.ts';
+import { whyUndecided } from './checks.ts';
 import type { JudgingWorkload, Violation } from './definition.ts';
 
 const lossTypes = new Set(['lost-element', 'lost-record', 'lost-value', 'lost-message']);
@@ -61,17 +62,6 @@ export const showsLosses = ({ checks }: JudgingWorkload): boolean =>
 /** Some losses show only in the final reads, which a run that failed may have left out. */
 export const whyLossesUnjudged = (checks: readonly CheckResult[]): string | undefined =>
   whyUndecided(checks, [...Object.keys(checkersOfLosses), 'converged']);
-
-export function whyUndecided(
-  checks: readonly CheckResult[],
-  checkers: readonly string[],
-): string | undefined {
-  const open = checks.find(
-    ({ checker, verdict, notApplicable }) =>
-      checkers.includes(checker) && verdict.verdict === 'unknown' && !notApplicable,
-  );
-  return open && `the check ${open.checker} gave no result`;
-}
 
 /** Other checks would take an allowed loss for a stale read, or for a broken isolation level. */
 export const tellsLossesApart = (checks: readonly CheckerSpec[]): boolean =>

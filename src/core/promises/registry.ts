@@ -16,7 +16,7 @@ import { survivedFaults } from './survives.ts';
 import { watches } from './watches.ts';
 
 /** The fields of `promises`, except for the list `survives`. */
-export const promiseFields: Readonly<
+export const definitionsByField: Readonly<
   Record<Exclude<keyof Promises, 'survives'>, PromiseDefinition<unknown>>
 > = {
   durability,
@@ -35,7 +35,7 @@ export const promiseFields: Readonly<
 /** A violation is blamed on the first that it breaks, so the more specific ones come first. */
 export const promiseDefinitions: Readonly<Record<PromiseName, PromiseDefinition<unknown>>> = {
   ...survivedFaults,
-  ...promiseFields,
+  ...definitionsByField,
 };
 
 /** One promise of a system. */
@@ -82,7 +82,7 @@ export const optionsOfPromises = (promises: Promises): OptionValues =>
 /** The promises that these options of a workload state. */
 export const promisesOfOptions = (options: OptionValues): Promises =>
   Object.fromEntries(
-    Object.entries(promiseFields)
+    Object.entries(definitionsByField)
       .map(([name, definition]) => [name, definition.fromOptions?.(options)])
       .filter(([, value]) => value !== undefined),
   );

@@ -1,6 +1,7 @@
 /** `stallSecondsMax`: a connected majority makes progress. The check `availability` judges it. */
+import { hasAnyCheck, refusesLocally } from './checks.ts';
 import type { PromiseDefinition } from './definition.ts';
-import { hasAnyCheck, refusesByItself, stopsProgress } from './progress.ts';
+import { stopsProgress } from './progress.ts';
 import { isPositive } from './values.ts';
 
 export const stallSecondsMax: PromiseDefinition<number> = {
@@ -14,7 +15,7 @@ export const stallSecondsMax: PromiseDefinition<number> = {
   samples: [4],
 
   // A single node says whom it suspects, without a quorum.
-  isJudgedBy: (workload) => !refusesByItself(workload) && !hasAnyCheck(workload, 'detection'),
+  isJudgedBy: (workload) => !refusesLocally(workload) && !hasAnyCheck(workload, 'detection'),
   // Every step waits for recovery, so any of them outlasts a stall.
   isTestedBy: ({ kind }) => kind !== 'calm',
 

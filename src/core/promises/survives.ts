@@ -1,9 +1,10 @@
 /** `survives`: each fault of disks that a system copes with is a promise of its own. */
 import { failsRead } from '../faults/fault-families.ts';
 import type { SurvivableFault } from '../model/promises.ts';
+import { hasAnyCheck } from './checks.ts';
 import type { JudgingWorkload, PromiseDefinition, PromiseSentences } from './definition.ts';
 import { showsLosses, whyLossesUnjudged } from './losses.ts';
-import { hasAnyCheck, stopsProgress } from './progress.ts';
+import { stopsProgress } from './progress.ts';
 import { isStaleRead } from './reads.ts';
 
 const servedDisks = 'disks that dsp can serve, which `dsp doctor` checks';

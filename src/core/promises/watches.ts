@@ -1,4 +1,5 @@
 /** `watches`: a watch delivers every change, once and in order. */
+import { hasAnyCheck } from './checks.ts';
 import type { PromiseDefinition } from './definition.ts';
 
 const checkers = ['revisions', 'watch', 'watch-delivery'];
@@ -14,7 +15,7 @@ export const watches: PromiseDefinition<true> = {
   samples: [true],
 
   checkers,
-  isJudgedBy: ({ checks }) => checks.some(({ checker }) => checkers.includes(checker)),
+  isJudgedBy: (workload) => hasAnyCheck(workload, ...checkers),
   isTestedBy: ({ kind }) => kind !== 'calm',
 
   isBrokenBy: ({ checker }) => checkers.includes(checker),

@@ -6,8 +6,8 @@ import { statusOf } from '../../core/findings/sweep-account.ts';
 import type { StepResult } from '../../core/findings/sweep-table.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { whyUndecided } from '../../core/promises/checks.ts';
 import type { PlacedViolation } from '../../core/promises/definition.ts';
-import { whyUndecided } from '../../core/promises/losses.ts';
 import {
   isDisclaimed,
   isJudgedBy,
