@@ -30,6 +30,7 @@ export const calm: NamedChecker = {
       verdict: findings.length === 0 ? valid : invalid('liveness'),
       summary: findings[0]?.summary ?? (parts.filter(isString).join('; ') || noBounds),
       findings,
+      // The promise `calm` is held only if this counts every declared bound.
       figures: { boundsJudgedMax: parts.filter((part) => !isUnjudged(part)).length },
       ...(parts.length === 0 && { judged: 0 }),
     };

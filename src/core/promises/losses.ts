@@ -18,7 +18,7 @@ export const isLoss = (finding: Finding): boolean =>
 export const isCrash = (family: string): boolean =>
   ['power-loss', 'kill', 'restart', 'failed-write'].includes(family);
 
-/** The families of faults in which a living node may be replaced. */
+/** The families of faults in which a running node may be replaced. */
 export const isSeparation = (family: string): boolean =>
   ['partition', 'pause', 'bad-link', 'hung-disk'].includes(family);
 

@@ -1,4 +1,4 @@
-/** `partitions`: whether acknowledged writes survive when a living node is replaced. */
+/** `partitions`: whether acknowledged writes survive when a running node is replaced. */
 import { partitionOutcomes, type PartitionOutcome } from '../model/promises.ts';
 import type { PromiseDefinition } from './definition.ts';
 import {

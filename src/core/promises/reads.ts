@@ -20,7 +20,7 @@ const checkers = [
   'converged',
 ];
 
-/** What a client notices of any stale read. Only linearizability rules these out. */
+/** Any stale read can cause these, so only `'linearizable'` rules them out. */
 const sessionAnomalies = new Set([
   'read-your-writes',
   'monotonic-reads',

@@ -14,7 +14,7 @@ export const stallSecondsMax: PromiseDefinition<number> = {
   accepts: isPositive,
   samples: [4],
 
-  // A single node says whom it suspects, without a quorum.
+  // In `detection`, any node responds without a quorum, which hides a stall.
   isJudgedBy: (workload) => !refusesLocally(workload) && !hasAnyCheck(workload, 'detection'),
   // Every step waits for recovery, so any of them outlasts a stall.
   isTestedBy: ({ kind }) => kind !== 'calm',

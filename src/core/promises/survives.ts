@@ -28,8 +28,8 @@ const listed = (fault: SurvivableFault, what: string, needs: string) =>
     samples: [true],
   }) satisfies Partial<PromiseDefinition<true>>;
 
-/** The checkers of workloads that name no write which a healthy system must accept. */
-const withoutDueWrites = [
+/** In the workloads with these checkers, dsp cannot demand that a write is accepted. */
+const withoutRequiredWrites = [
   'unique-ids',
   'lock',
   'watch',
@@ -73,7 +73,7 @@ export const survivedFaults: Readonly<Record<SurvivableFault, PromiseDefinition<
       "Writes go on within the time of a failover while one node's disk hangs",
       servedDisks,
     ),
-    isJudgedBy: (workload) => !hasAnyCheck(workload, ...withoutDueWrites),
+    isJudgedBy: (workload) => !hasAnyCheck(workload, ...withoutRequiredWrites),
     isBrokenBy: ({ finding }) => finding.type === 'blocked-by-disk',
     isDoubtedBy: stopsProgress,
   },

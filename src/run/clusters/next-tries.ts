@@ -9,7 +9,7 @@ import { triesIn } from '../verdict/merge/tries.ts';
 /** Some bugs need a young cluster, and the final reads come only at the end of one. */
 const roundsMax = 32;
 /** The sweep gives up after this many clusters in a row without a try that counts. */
-const vainClustersMax = 5;
+const untestedClustersMax = 5;
 
 /**
  * Undefined if no tries are left, or more would not help. Each cluster has twice the rounds of the
@@ -21,10 +21,10 @@ export function planOfNextTries(clusters: readonly JudgedCluster[]): Plan | unde
   const { interrupted, error } = clusters.at(-1)!.verdict;
   if (tries === undefined || interrupted || error !== undefined) return undefined;
   const { wanted, tested } = tries;
-  const isInVain =
-    clusters.length >= vainClustersMax &&
-    triesIn(whole, clusters.slice(0, -vainClustersMax))!.tested === tested;
-  if (tested >= wanted || isInVain) return undefined;
+  const makesNoProgress =
+    clusters.length >= untestedClustersMax &&
+    triesIn(whole, clusters.slice(0, -untestedClustersMax))!.tested === tested;
+  if (tested >= wanted || makesNoProgress) return undefined;
   const rounds = Math.min(wanted - tested, tested + 1, roundsMax);
   // Not the next number, which `--repeat` gives to the next run.
   return planOfTries(whole, `${whole.seed}-${clusters.length + 1}`, rounds);

@@ -31,7 +31,7 @@ export function startScript(node: string, start: NodeStart, files: KeptFiles): s
   ];
   const attributes = [
     ...entryCommands([...image.entries, ...files.outwardLinks], words),
-    // The server saw its further volumes elsewhere, and may refuse a stranger in its data folder.
+    // The server saw its further volumes elsewhere, and may reject them in its data folder.
     ...(hasVolumes ? [`mv ${volumesFolder} "$MOUNTS"`] : []),
     ...attributeCommands([{ ...image.root, kind: 'folder', path: '' }]),
   ];

@@ -33,7 +33,7 @@ export function scriptWordsOf(start: NodeStart): ScriptWords {
   const given = start.container?.entrypoint;
   const entrypoint = given && redactServerCommand(given);
   const required: string[] = [];
-  const texts = [...command, ...(entrypoint ?? [])];
+  const strings = [...command, ...(entrypoint ?? [])];
   const variables = Object.entries(start.environment).map(([name, raw]) => {
     const isSecret = isSecretVariable(name, marked(raw));
     if (isSecret && /^[a-z_]\w*$/i.test(name)) {
@@ -41,20 +41,20 @@ export function scriptWordsOf(start: NodeStart): ScriptWords {
       return `${name}="$${name}"`;
     }
     const value = isSecret ? '…' : marked(raw);
-    texts.push(value);
+    strings.push(value);
     return `${quoted(name)}=${wordOf(value)}`;
   });
   const files = Object.entries(start.temporaryFiles ?? {}).map(
     ([name, content]) => [name, redactor().text(marked(content))] as const,
   );
-  texts.push(...files.map(([, content]) => content));
+  strings.push(...files.map(([, content]) => content));
   return {
     command: command.map(wordOf),
     entrypoint: entrypoint?.map(wordOf),
     variables,
     required,
     temporaryFiles: files.map(([name, content]) => [quoted(name), wordOf(content)]),
-    hasGaps: texts.some((text) => hasPlaceholder(text) || text.includes('…')),
+    hasGaps: strings.some((text) => hasPlaceholder(text) || text.includes('…')),
     path: (path) => wordOf(redactor().knownValues(marked(path))),
   };
 }
