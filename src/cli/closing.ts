@@ -4,7 +4,7 @@
  */
 import { confidenceSentence } from '../core/findings/confidence.ts';
 import { verdictWords } from '../report/text/judged-run.ts';
-import { verdictColours } from '../report/text/terminal.ts';
+import { verdictColours } from '../report/text/verdict-colours.ts';
 import type { RunResult } from '../run/run.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { paint } from './paint.ts';

@@ -96,6 +96,11 @@ describe('the packed package', () => {
     expect(examples.filter((path) => /node_modules|results/.test(path))).toEqual([]);
   });
 
+  test('checks a history file without loading a library besides those of every command', () => {
+    const chunks = packed.filter((path) => /\/shared\/(start|check)-oclif\.js$/.test(path));
+    expect(chunks).toEqual(['dist/src/shared/start-oclif.js']);
+  });
+
   test('has a mail server without relative imports, because containers mount it alone', () => {
     const program = join(
       project,

@@ -11,7 +11,7 @@ import { reachLines } from '../../campaign/reach-lines.ts';
 import type { CampaignRow } from '../../campaign/row.ts';
 import type { CampaignSummary, CellSummary } from '../../campaign/summary.ts';
 import { verdictWords } from '../../report/text/judged-run.ts';
-import { verdictColours } from '../../report/text/terminal.ts';
+import { verdictColours } from '../../report/text/verdict-colours.ts';
 import { resumeCommand } from '../../run/plan/replay.ts';
 import { paint } from '../paint.ts';
 import { textTableLines } from '../table.ts';

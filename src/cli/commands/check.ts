@@ -1,7 +1,7 @@
 /** `dsp check`: judges recorded runs again, or histories from other tools. */
 import { existsSync, statSync } from 'node:fs';
 import { Args, Flags } from '@oclif/core';
-import { verdictColours } from '../../report/text/terminal.ts';
+import { verdictColours } from '../../report/text/verdict-colours.ts';
 import { checkPath, isDspFolder, selectedChecker } from '../check-path.ts';
 import { checkerOptions } from '../checker-options.ts';
 import { DspCommand } from '../command.ts';

@@ -39,6 +39,7 @@ import { occurrencesText, withOccurrences } from './occurrences.ts';
 import { patternLines, violatedInvariantLines } from './pattern-lines.ts';
 import { promiseLines } from './promise-lines.ts';
 import { sweepLines } from './sweep-lines.ts';
+import { verdictColours } from './verdict-colours.ts';
 import { wrapAtWords } from './wrap.ts';
 import { join } from 'node:path';
 import type { styleText } from 'node:util';
@@ -48,13 +49,6 @@ import { triesText } from '../wording/tries-text.ts';
 export type Paint = (style: Parameters<typeof styleText>[0], text: string) => string;
 
 export const plain: Paint = (_, text) => text;
-
-export const verdictColours = {
-  valid: 'green',
-  invalid: 'red',
-  unknown: 'yellow',
-  error: 'magenta',
-} as const;
 
 export type Fields = Readonly<Record<string, string>>;
 
