@@ -3,14 +3,25 @@
  * whose id is the pid of its leader. Some servers start processes in other groups, as PostgreSQL
  * does for every connection; these are found as descendants. Processes are never looked up by name.
  */
-import { allProcesses, fromProc, probe, processStatus } from './process-table.ts';
+import type { PidMark } from './pid-mark.ts';
+import {
+  allProcesses,
+  fromProc,
+  probe,
+  type ProcessStatus,
+  processStatus,
+} from './process-table.ts';
 
 export type GroupState = 'running' | 'stopped' | 'gone';
 
-/** Sends a signal to every process of the node and returns their pids. */
-export function signalNode(leader: number, signal: NodeJS.Signals): readonly number[] {
+/** Sends a signal to every process of a node that started after `since`, and returns their pids. */
+export function signalNode(
+  leader: number,
+  signal: NodeJS.Signals,
+  since?: PidMark,
+): readonly number[] {
   if (stopsFirst(signal)) send(-leader, 'SIGSTOP');
-  const members = signalAll(() => groupMembersOf(leader), signal);
+  const members = signalAll(() => groupMembersOf(leader, since), signal);
   send(-leader, signal);
   return members;
 }
@@ -106,23 +117,33 @@ function stateOf(letter: string | undefined): GroupState {
 }
 
 /** The processes of the group and all their descendants. */
-export function groupMembersOf(leader: number): readonly number[] {
-  const all = allProcesses();
+export const groupMembersOf = (leader: number, since?: PidMark): readonly number[] =>
+  withDescendants(allProcesses(since), ({ group }) => group === leader);
+
+function withDescendants(
+  all: readonly ProcessStatus[],
+  isRoot: (status: ProcessStatus) => boolean,
+): readonly number[] {
   const members = new Set<number>();
   // Repeat until no descendant is added, because a child may be listed before its parent.
   for (let previousCount = -1; previousCount < members.size;) {
     previousCount = members.size;
-    for (const { pid, parent, group } of all)
-      if (group === leader || members.has(parent)) members.add(pid);
+    for (const status of all)
+      if (isRoot(status) || members.has(status.parent)) members.add(status.pid);
   }
   return [...members];
 }
 
 /** The CPU time of a node's processes and of their finished children. Linux only. */
-export function cpuSecondsOf(leader: number): number {
-  const members = process.platform === 'linux' ? groupMembersOf(leader) : [];
-  return members.reduce((sum, pid) => sum + (fromProc(pid)?.cpuTicks ?? 0), 0) / ticksPerSecond;
-}
+export const cpuSecondsOf = (leader: number): number =>
+  cpuSecondsOfAll(process.platform === 'linux' ? groupMembersOf(leader) : []);
+
+/** The same for a process and its descendants, in whatever groups they are. */
+export const cpuSecondsOfTree = (root: number): number =>
+  cpuSecondsOfAll(withDescendants(allProcesses(), ({ pid }) => pid === root));
+
+const cpuSecondsOfAll = (pids: readonly number[]): number =>
+  pids.reduce((sum, pid) => sum + (fromProc(pid)?.cpuTicks ?? 0), 0) / ticksPerSecond;
 
 const ticksPerSecond = 100;
 

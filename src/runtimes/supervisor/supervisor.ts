@@ -15,7 +15,8 @@ import {
 } from '../leftovers/run-record.ts';
 import { startReaper } from '../reaper.ts';
 import { signalNode, startTimeOf } from './group.ts';
-import { nodeTag, tagPrefix, tagVariable } from './tags.ts';
+import { markPids, type PidMark } from './pid-mark.ts';
+import { nodeTag, signalTagged, tagPrefix, tagVariable } from './tags.ts';
 
 export interface Supervisor extends ProgramSupervisor, AsyncDisposable {
   /**
@@ -28,6 +29,8 @@ export interface Supervisor extends ProgramSupervisor, AsyncDisposable {
    * run.
    */
   tagOf(what: string): string;
+  /** Signals the processes with that tag, and returns their pids. */
+  signalTagged(what: string, signal: NodeJS.Signals): readonly number[];
 }
 
 /**
@@ -39,6 +42,8 @@ export function superviseRun(folder: string): Supervisor {
   const reaper = startReaper(import.meta.url, record);
   const groups = new Map<number, RecordedGroup>();
   const tags = new Map<string, string>();
+  /** By name, a moment at which no process had the tag. */
+  const untaggedAt = new Map<string, PidMark | undefined>();
   const current = () => ({ ...record, groups: [...groups.values()] });
   const tagOf = (name: string): string => {
     if (!tags.has(name)) tags.set(name, nodeTag(record.path, tags.size));
@@ -60,10 +65,16 @@ export function superviseRun(folder: string): Supervisor {
       updateRecord(current());
     },
     tagOf,
-    tagging: (name, isDurable) => ({
-      prefix: isDurable ? tagPrefix(tagOf(name)) : [],
-      variables: tagVariable(tagOf(name)),
-    }),
+    tagging(name, isDurable) {
+      if (!untaggedAt.has(name)) untaggedAt.set(name, markPids());
+      const tag = tagOf(name);
+      return { prefix: isDurable ? tagPrefix(tag) : [], variables: tagVariable(tag) };
+    },
+    signalTagged(name, signal) {
+      const pids = signalTagged(tagOf(name), signal, untaggedAt.get(name));
+      if (signal === 'SIGKILL') untaggedAt.set(name, markPids());
+      return pids;
+    },
     async [Symbol.asyncDispose]() {
       isDisposed = true;
       for (const pid of groups.keys()) signalNode(pid, 'SIGKILL');

@@ -10,6 +10,7 @@ import { spawnSync } from 'node:child_process';
 import { hash } from 'node:crypto';
 import { basename } from 'node:path';
 import { signalAll } from './group.ts';
+import type { PidMark } from './pid-mark.ts';
 import { pidsInProc, procFile, psRows } from './process-table.ts';
 
 const variable = 'DSP_PROCESS_TAG';
@@ -34,13 +35,23 @@ export function tagPrefix(tag: string): readonly string[] {
   return canSetLimit ? ['prlimit', ...args] : [];
 }
 
-/** Signals all processes with a node's tag, or with any tag of a run, and returns their pids. */
-export const signalTagged = (tag: string, signal: NodeJS.Signals): readonly number[] =>
-  signalAll(() => (process.platform === 'linux' ? taggedInProc(tag) : taggedInPs(tag)), signal);
+/**
+ * Signals all processes with a node's tag, or with any tag of a run, and returns their pids. None
+ * of them may be older than `since`.
+ */
+export const signalTagged = (
+  tag: string,
+  signal: NodeJS.Signals,
+  since?: PidMark,
+): readonly number[] =>
+  signalAll(
+    () => (process.platform === 'linux' ? taggedInProc(tag, since) : taggedInPs(tag)),
+    signal,
+  );
 
-function taggedInProc(tag: string): readonly number[] {
+function taggedInProc(tag: string, since: PidMark | undefined): readonly number[] {
   const limit = new RegExp(`^Max file locks +${tag}`, 'm');
-  return pidsInProc().filter(
+  return pidsInProc(since).filter(
     (pid) =>
       limit.test(procFile(pid, 'limits')) ||
       `\0${procFile(pid, 'environ')}`.includes(`\0${variable}=${tag}`),
