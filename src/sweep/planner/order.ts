@@ -9,10 +9,18 @@ export function interleaved<Item>(lists: readonly (readonly Item[])[]): Item[] {
   ).flat();
 }
 
+/**
+ * All crash images are recorded right after the first round. Each trial replays the nodes' logs and
+ * checks the history up to its image, so one of a young cluster costs far less.
+ */
 export function breadthFirst<Each extends StepSpec>(steps: readonly Each[]): Each[] {
   const rankOf = ({ family }: Each): number => closingFamilies.indexOf(family);
+  const firstRound = new Set(firstRoundOf(steps));
+  const isLate = (step: Each): number => Number(!firstRound.has(step) && !step.imageWeight);
   const families = Map.groupBy(steps, ({ family }) => family);
-  return interleaved([...families.values()]).toSorted((a, b) => rankOf(a) - rankOf(b));
+  return interleaved([...families.values()]).toSorted(
+    (a, b) => rankOf(a) - rankOf(b) || isLate(a) - isLate(b),
+  );
 }
 
 /** The first step of each family. */

@@ -12,6 +12,7 @@ import { outsideState, promisesPowerLoss } from '../../../run/promises/outside-s
 import { memoryOf, type PendingImages } from '../../memory.ts';
 import { OpenHistory } from '../../open-history.ts';
 import { untriedStep, type UntriedSteps } from '../../step-spec.ts';
+import { pointNameOf } from '../points/point-names.ts';
 import { accountOfImages } from './account.ts';
 import { imageBudgets } from './budgets.ts';
 import { runOutsideControl } from './outside-control.ts';
@@ -104,6 +105,12 @@ async function tryImages(
   const noteGap = (what: string, reason: string): void =>
     noteUntried(history, untriedStep(crashImages, what, reason));
   for (const step of steps) history.note('sweep-images', step);
+  if (trials.unconfirmed) {
+    const { image, absent } = trials.unconfirmed;
+    const seen = `an image of ${pointNameOf(image.fault).id} failed without ${absent.join(', ')}, but not with all nodes`;
+    noteGap('a start of only a majority after a power loss', seen);
+    warn?.(seen);
+  }
   if (steps.length > 0 && plan.patterns)
     noteGap(
       `${plan.patterns.length > 0 ? 'patterns' : 'rules'} after a crash image`,

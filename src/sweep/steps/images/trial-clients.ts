@@ -27,6 +27,7 @@ export class TrialClients {
   constructor(run: ActiveRun, suspect: NodeId) {
     this.#run = run;
     this.nodes = clientNodes(run.cluster.topology)
+      .filter((node) => run.cluster.nodes.ids.includes(node))
       .filter((node) => !run.resolved.system.withoutClients?.includes(node))
       .toSorted((a, b) => Number(b === suspect) - Number(a === suspect));
   }

@@ -37,6 +37,7 @@ import { originOf } from '../points/budgets.ts';
 import { pointNameOf } from '../points/point-names.ts';
 import { pointSpecOf } from '../points/point-spec.ts';
 import { historyBefore } from './history-before.ts';
+import { type Majority, withoutNodes } from './majorities.ts';
 import { type ReadableImage, recordingOf } from './recorded-image.ts';
 import type { ImageRecorder } from './recorder.ts';
 import { withFinalReads, type Screen, type Screening } from './screen.ts';
@@ -60,6 +61,7 @@ export class ImageTrial implements AsyncDisposable {
   readonly #screen: Screen;
   readonly #image: ReadableImage;
   readonly #folder: string;
+  readonly #majority: Majority | undefined;
   readonly #plan: Plan;
   readonly #step: SweepStep;
   readonly #entries: Entry[];
@@ -72,13 +74,19 @@ export class ImageTrial implements AsyncDisposable {
   #hasProblem = false;
 
   /** The nodes must be dead, and are so again after disposal. Their logs go to `folder`. */
-  constructor({ recorder, plan, screen }: TrialContext, image: ReadableImage, folder: string) {
+  constructor(
+    { recorder, plan, screen }: TrialContext,
+    image: ReadableImage,
+    folder: string,
+    majority?: Majority,
+  ) {
     const { cluster, runFolder } = recorder.run;
     const recording = recordingOf(image.fault ? originOf(image.fault) : 'load');
     this.#recorder = recorder;
     this.#screen = screen;
     this.#image = image;
     this.#folder = folder;
+    this.#majority = majority;
     this.#plan = planOfBranch(plan, recording.id);
     this.#step = image.fault ? pointNameOf(image.fault) : recording;
     this.#entries = historyBefore(recorder.history, image.cut, this.#step);
@@ -196,7 +204,7 @@ export class ImageTrial implements AsyncDisposable {
   #open(): ActiveRun {
     const { run } = this.#recorder;
     const { plan, resolved, checks } = run;
-    return openTrialRun(run, {
+    return openTrialRun(withoutNodes(run, this.#majority?.absent ?? []), {
       resolved: { ...resolved, nemeses: [crashOf(this.#image), nemeses.kill] },
       checks: checks.filter(
         ({ checker }) => checker !== ruleChecker && !plan.invariants?.includes(checker),
@@ -252,7 +260,8 @@ export class ImageTrial implements AsyncDisposable {
       cluster: { clock },
       signal,
     } = this.#run;
-    const deadlineNs = clock.now() + secondsMax * nsPerSecond;
+    const seconds = Math.min(secondsMax, this.#majority?.secondsMax ?? Infinity);
+    const deadlineNs = clock.now() + seconds * nsPerSecond;
     while (!this.#hasProblem && !signal.aborted && clock.now() < deadlineNs) {
       if (await attempt()) return true;
       await sleep(clock, retryMs * nsPerMs);
