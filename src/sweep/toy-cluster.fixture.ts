@@ -41,6 +41,8 @@ export interface ToyOptions {
   readonly mustConverge?: boolean;
   readonly threads?: number;
   readonly naming?: StepEnvironment['naming'];
+  /** Replaces these parts of what the steps know. */
+  readonly environment?: Partial<StepEnvironment>;
   /** Replaces the response of a node that would serve the operation. */
   readonly respond?: (node: string, operation: OperationSpec) => Completion | undefined;
 }
@@ -149,6 +151,7 @@ export class ToyCluster {
       countEvent: () => undefined,
       faultOf: () => ({ order: nodes }),
       naming: this.#options.naming,
+      ...this.#options.environment,
     };
   }
 

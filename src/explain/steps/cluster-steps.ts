@@ -122,7 +122,7 @@ export const plainSteps: StepTable = {
     },
     {
       ids: ['surge+kill:all'],
-      what: 'A surge of 6 to 15 seconds triggers compactions that other steps are too short for, and then the nodes are killed',
+      what: 'A surge of 6 to 15 seconds triggers compactions that other steps are too short for, and then the nodes are killed. It has 1,000 operations a second, or 300 once the declared events have recurred',
     },
     {
       ids: ['disk-full:all'],

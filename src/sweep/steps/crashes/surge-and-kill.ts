@@ -4,6 +4,7 @@
  */
 import { counted } from '../../../../checkers/claims/shown.ts';
 import { defineStep } from '../../define-step.ts';
+import { LongSurge, surgeTowardsCrash } from '../../surges.ts';
 import { bundleOfOrigin } from '../points/budgets.ts';
 import { crashRole, wholeRoleCrash } from './whole-role.ts';
 
@@ -22,14 +23,16 @@ export const surgeAndKill = defineStep({
   // It shows how often the load reaches its points.
   bundle: bundleOfOrigin('load'),
   seconds: 17,
-  async run({ load, controls, role }) {
+  async run({ controls, role }) {
     const { min, max } = surgeSeconds[controls.environment.depth];
-    load.surge();
+    const surge = new LongSurge(controls, { seeksEvents: true });
     for (let seconds = 1; seconds <= max && !controls.mustStop(); seconds++) {
-      await controls.loadFor(1);
+      await surge.run(1);
       const wantsMore = await controls.onSurge(1);
       if (seconds >= min && !wantsMore) break;
     }
+    // A simulated surge has not slowed down.
+    if (controls.environment.isRealTime) await surgeTowardsCrash(controls);
     const writes = controls.traffic.writes - controls.record.writesBefore;
     controls.observe(`the surge had ${counted(writes, 'write')}`);
     await crashRole(controls, role, 'kill');

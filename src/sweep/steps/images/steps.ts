@@ -5,6 +5,7 @@ import type { BasicFault } from '../../../run/sweeps/skipped-faults.ts';
 import type { StepControls } from '../../controls.ts';
 import { survivesOneLoss, type SweptSystem } from '../../planner/system.ts';
 import type { Step, StepDefinition } from '../../step.ts';
+import { LongSurge } from '../../surges.ts';
 import { hasRealServers } from '../damage/survives.ts';
 import { restartNodes } from '../node-faults.ts';
 import { bundleOfOrigin, type PointOrigin } from '../points/budgets.ts';
@@ -97,10 +98,11 @@ async function record(controls: StepControls, origin: PointOrigin): Promise<void
 /** Saving slows the nodes down, so only the seconds without a new image count. */
 async function surge(controls: StepControls, imageCount: () => number): Promise<void> {
   const { quiet, max } = imageBudgets[controls.environment.depth].loadSeconds;
+  const load = new LongSurge(controls);
   let quietSeconds = 0;
   for (let seconds = 0; seconds < max && quietSeconds < quiet && !controls.mustStop(); seconds++) {
     const before = imageCount();
-    await controls.loadFor(1);
+    await load.run(1);
     await controls.onSurge(1);
     if (imageCount() === before) quietSeconds += 1;
   }
