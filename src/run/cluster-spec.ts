@@ -38,6 +38,7 @@ export function clusterSpecOf(
       ? Boolean(resolved.sweep.scenarios?.length)
       : plan.nemeses.some((family) => family === 'clock' || family === 'failpoint'),
     readsLinks: readsLinks(plan, resolved),
+    mayForwardLinks: planning.mayForwardLinks?.(plan, resolved),
     readyTimeoutMs: plan.readyTimeoutMs,
     statusTimeoutMs: plan.statusTimeoutMs,
     // Slow starts are awaited for third-party servers, not for dsp's own programs (`usesEnv`). The

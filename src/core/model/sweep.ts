@@ -185,6 +185,8 @@ export interface SweepMarks {
   'sweep-handover': Handover;
   /** No further step runs, because another shard has found a violation. */
   'sweep-stopped': null;
+  /** The step needs the proxies, so connections that the kernel had forwarded were reset. */
+  'sweep-rerouted': { readonly connections: number };
   'sweep-leftover': Leftover;
   /** The step's own faults have ended. Any that follow change the leader for its audit. */
   'sweep-audit': null;

@@ -49,6 +49,8 @@ interface Planning {
   mayStopAtLines?(plan: Plan, resolved: ResolvedPlan): boolean;
   /** Present if the mode can tell that servers may keep their data in plain folders. */
   usesServedDisks?(plan: Plan, resolved: ResolvedPlan): boolean;
+  /** Present if the mode says in time when its faults need the links' proxies. */
+  mayForwardLinks?(plan: Plan, resolved: ResolvedPlan): boolean;
   /** The nemeses that must work. A mode leaves out others where the cluster cannot have them. */
   requiredNemeses(resolved: ResolvedPlan): readonly Nemesis[];
   /** The names that `--option` accepts for the mode and its faults. */

@@ -57,6 +57,7 @@ export const sweepSkip = 'sweep.skip';
 export const sweepDepth = 'sweep.depth';
 export const sweepWorkloads = 'sweep.workloads';
 export const sweepSurvives = 'sweep.survives';
+export const sweepForwardLinks = 'sweep.forward-links';
 const sweepAdvanceClocks = 'sweep.advance-clocks';
 const sweepStormSeconds = 'sweep.storm-seconds';
 const virtualStormSeconds = 90;
@@ -91,6 +92,8 @@ export const sweepEntry = {
     [sweepStormSeconds]: `how long faults overlap at the end of a cluster's sweep [5 rounds; simulated: ${virtualStormSeconds}]`,
     [sweepAdvanceClocks]:
       "true: advance a service's clocks at the end, if jobs still wait for their leases [if a role has no ports]",
+    [sweepForwardLinks]:
+      "false: a cluster's links pass their proxies also in the steps that need none [true]",
     ...diskModelOption,
   },
 };
@@ -146,6 +149,7 @@ export function validateSweep({ nemeses, options }: Plan): void {
     );
   choice(options, sweepKeepGoing, ['true', 'false']);
   choice(options, sweepAdvanceClocks, ['true', 'false']);
+  choice(options, sweepForwardLinks, ['true', 'false']);
   choice(options, sweepSurvives, survivableFaults);
   stormSecondsOf(options, false);
   validateTries(options);

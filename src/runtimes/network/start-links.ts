@@ -14,6 +14,7 @@ import { proberFor } from '../../network/links/probe.ts';
 import { linkProbeScripts, needsResponder, startResponder } from '../../network/links/responder.ts';
 import { startToxiproxy } from '../../network/links/serve.ts';
 import { withDatagramDetour } from './datagrams/separate-networks.ts';
+import { withForwarding } from './forwarding/forwarding.ts';
 import { withCuts } from './namespaces/cuts.ts';
 import type { Network } from './namespaces/network.ts';
 import { proberIn } from './namespaces/prober.ts';
@@ -26,6 +27,8 @@ interface LinkSettings {
   readonly addressPlan: AddressPlan;
   /** The nodes' separate networks; undefined if they share the host's. */
   readonly network: Network | undefined;
+  /** Whether the kernel may forward links of `network` that need no proxy. */
+  readonly mayForward?: boolean | undefined;
   readonly onSpawn: (pid: number, what: string) => void;
 }
 
@@ -37,7 +40,7 @@ interface StartedLinks extends AsyncDisposable {
 
 export async function startLinks(
   spec: ClusterSpec,
-  { toxiproxy, addressPlan, network, onSpawn }: LinkSettings,
+  { toxiproxy, addressPlan, network, mayForward, onSpawn }: LinkSettings,
   signal: AbortSignal,
 ): Promise<StartedLinks> {
   const { topology, seed, runFolder } = spec;
@@ -73,8 +76,9 @@ export async function startLinks(
     countsRefusals: network === undefined,
     relay,
   });
+  const routed = network && mayForward ? await withForwarding(opened, network) : opened;
   const links = starting.use(
-    network ? withDatagramDetour(withCuts(opened, network), network, spec, onSpawn) : opened,
+    network ? withDatagramDetour(withCuts(routed, network), network, spec, onSpawn) : opened,
   );
   const started = starting.move();
   return {

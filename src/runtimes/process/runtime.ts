@@ -140,7 +140,11 @@ async function openBackend(
   const { names, unavailable } = await openNames(spec, 'process', network);
   const addressPlan = network?.addressPlan ?? (await addressPlanOnHost(spec, resources, signal));
   const { links: proxied, toxiproxy: proxy } = resources.use(
-    await startLinks(spec, { toxiproxy, addressPlan, network, onSpawn }, signal),
+    await startLinks(
+      spec,
+      { toxiproxy, addressPlan, network, mayForward: spec.mayForwardLinks, onSpawn },
+      signal,
+    ),
   );
   const processes = new Map<NodeId, NodeProcess>();
   const links = network

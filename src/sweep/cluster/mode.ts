@@ -17,6 +17,7 @@ import { withFirstStarts } from '../steps/first-start/after-sweep.ts';
 import { withCrashImages } from '../steps/images/after-sweep.ts';
 import { clusterCatalogue, clusterFamiliesOf } from './catalogue.ts';
 import { padValuesAtDiskFaults } from './large-writes.ts';
+import { mayForwardLinks } from './link-routes.ts';
 import { ClusterSubject } from './subject.ts';
 
 /** Enough for requests to be batched, and for readers and writers at each of up to six nodes. */
@@ -28,6 +29,7 @@ export const clusterSweepMode: Mode = {
     checks: (plan, resolved) => randomMode.planning.checks(plan, resolved),
     mayStopAtLines: (plan, resolved) =>
       mayStopAtLines(clusterCatalogue, assumedSystem(plan, resolved)),
+    mayForwardLinks,
     usesServedDisks: (plan, resolved) =>
       usesServedDisks(clusterCatalogue, assumedSystem(plan, resolved)),
     catalogue: (swept, definitions, plan) =>

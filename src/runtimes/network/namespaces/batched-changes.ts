@@ -4,14 +4,14 @@
  */
 import { createMutex } from '../../../network/links/mutex.ts';
 
-type Change = (rules: string) => Promise<unknown>;
+type Change<Result> = (rules: string) => Promise<Result>;
 
 /** Changes keep their order. Those of one batch succeed or fail together. */
-export function batchedChanges(apply: Change): Change {
+export function batchedChanges<Result>(apply: Change<Result>): Change<Result> {
   const exclusively = createMutex();
   let waiting: string[] = [];
-  let applied: Promise<unknown> | undefined;
-  const applyWaiting = (): Promise<unknown> => {
+  let applied: Promise<Result> | undefined;
+  const applyWaiting = (): Promise<Result> => {
     const rules = waiting.join('');
     waiting = [];
     applied = undefined;

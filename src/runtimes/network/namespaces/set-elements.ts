@@ -23,8 +23,9 @@ interface Listing {
 export async function readFirewallSets(
   pid: number,
   family: 'ip' | 'inet',
+  table: string = firewallTable,
 ): Promise<(name: string) => readonly SetElement[]> {
-  const command = ['nft', '--json', '--numeric', 'list', 'table', family, firewallTable];
+  const command = ['nft', '--json', '--numeric', 'list', 'table', family, table];
   const { nftables } = JSON.parse(await inNetwork(pid, command)) as Listing;
   return (name) => {
     const listed = nftables.find(({ set }) => set?.name === name)?.set;
