@@ -236,3 +236,18 @@ test('the load trickles while only requests to a paused node are awaited', async
   expect([...rates]).toEqual([50, 5]);
   expect(rateAfterwards).toBe(50);
 });
+
+test('an abandoned script stops waiting and heals, but later waits take their time', async () => {
+  const cluster = new ToyCluster({ electionSeconds: Infinity });
+  await cluster.run(async (controls) => {
+    const step = stepNamed('kill:leader');
+    const seconds = controls.stopwatch();
+    controls.beginStep('kill:leader', nemesesOf(step));
+    void controls.wait(2).then(() => controls.abandonScripts('a node has crashed'));
+    await performStep(controls, step);
+    expect(seconds()).toBeCloseTo(2, 0);
+    expect(controls.record).toMatchObject({ missed: 'a node has crashed', isFinal: true });
+    expect(controls.activeFamilies).toEqual([]);
+    expect(await controls.waitFor(() => false, 3)).toBe(false);
+  });
+});

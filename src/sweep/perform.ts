@@ -8,6 +8,7 @@ import { Unreached } from './unreached.ts';
 /** Injects the step's faults and heals them, also after a wait in vain. */
 export async function performStep(controls: StepControls, step: Pick<Step, 'run'>): Promise<void> {
   try {
+    using _script = controls.inScript();
     await step.run(controls);
   } catch (error) {
     if (!(error instanceof Unreached)) throw error;

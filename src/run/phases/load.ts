@@ -20,6 +20,8 @@ export interface Load {
   readonly includesRecovery: boolean;
   /** Whether it ended at a problem, so that the later phases could only repeat its waits. */
   hasStopped(): boolean;
+  /** Called once the nodes are back. Resolves with whether any client can recover. */
+  prepareRecovery?(): Promise<boolean>;
 }
 
 interface LoadStart {

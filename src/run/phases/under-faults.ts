@@ -47,6 +47,7 @@ export async function testUnderFaults(
   // The recovery bound starts only once the nodes are back.
   if (cluster.nodes.supervision) await cluster.nodes.supervision.restartCrashed();
   if (cluster.nodes.restarts) await untilRestarted(cluster.nodes, cluster.clock, signal);
+  if (load.prepareRecovery && !(await load.prepareRecovery())) return;
   const deadlineNs = cluster.clock.now() + plan.recoveryBoundSeconds * nsPerSecond;
   const isResponding = load.includesRecovery || (await recover(run));
   if (!signal.aborted) actions?.workload.afterRecovery();

@@ -16,6 +16,7 @@ import { SweepRunner } from '../runner.ts';
 import { withFirstStarts } from '../steps/first-start/after-sweep.ts';
 import { withCrashImages } from '../steps/images/after-sweep.ts';
 import { clusterCatalogue, clusterFamiliesOf } from './catalogue.ts';
+import { EarlyEnds } from './early-ends.ts';
 import { padValuesAtDiskFaults } from './large-writes.ts';
 import { mayForwardLinks } from './link-routes.ts';
 import { ClusterSubject } from './subject.ts';
@@ -49,19 +50,26 @@ export const clusterSweepMode: Mode = {
   replayCommand: (settings) => randomMode.replayCommand(settings),
 };
 
-const clusterSweepLoadOf = (run: ActiveRun): Load => ({
-  includesRecovery: false,
-  hasStopped: () => false,
-  async run() {
-    const { until, mark } = beginLoad(run, { holdsStatements: run.actions !== undefined });
-    await untilAborted(until, (signal) => {
-      const subject = new ClusterSubject(run, signal);
-      padValuesAtDiskFaults(run);
-      run.interpreter.markPhase('load', mark);
-      return underLoad(run, subject.controls, () => new SweepRunner(run, subject).run(signal));
-    });
-    // A random reset would reopen a watch or a session that the faults have left stuck.
-    run.cluster.allowResets?.(false);
-    await run.loadWatch?.end();
-  },
-});
+function clusterSweepLoadOf(run: ActiveRun): Load {
+  const earlyEnds = new EarlyEnds(run);
+  return {
+    includesRecovery: false,
+    // A cluster that was cut off within a step has not had its time to recover.
+    hasStopped: () => earlyEnds.overdue.aborted,
+    ...(!run.isVirtual && { prepareRecovery: () => earlyEnds.prepareRecovery() }),
+    async run() {
+      const { until, mark } = beginLoad(run, { holdsStatements: run.actions !== undefined });
+      using _timer = earlyEnds.watchTime();
+      await untilAborted(AbortSignal.any([until, earlyEnds.overdue]), (signal) => {
+        const subject = new ClusterSubject(run, signal);
+        earlyEnds.watchCrashes(subject.controls);
+        padValuesAtDiskFaults(run);
+        run.interpreter.markPhase('load', mark);
+        return underLoad(run, subject.controls, () => new SweepRunner(run, subject).run(signal));
+      });
+      // A random reset would reopen a watch or a session that the faults have left stuck.
+      run.cluster.allowResets?.(false);
+      await run.loadWatch?.end();
+    },
+  };
+}
