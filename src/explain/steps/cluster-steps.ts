@@ -99,7 +99,7 @@ export const plainSteps: StepTable = {
     },
     {
       ids: ['ACTION+catch-up'],
-      what: 'ACTION runs while a follower catches up',
+      what: 'ACTION runs while a follower catches up, in two rounds (one in the simulator)',
       page: customFaults,
     },
     {

@@ -4,6 +4,7 @@ import type { RoleNodes } from '../../core/model/topology.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
 import type { StepControls } from '../controls.ts';
 import { isService, survivesOneLoss, targetRolesOf, type SweptSystem } from '../planner/system.ts';
+import { performStep } from '../perform.ts';
 import type { Step, StepDefinition } from '../step.ts';
 import { followerBehind, lagFollower } from './catch-up.ts';
 import { slowSyncMs } from './node-faults.ts';
@@ -83,7 +84,7 @@ function stepsOfNemesis(
     optionalFaults: ['restart', 'slow-disk'],
     condition: followerBehind,
     seconds: 12,
-    run: (controls) => repeatDuringCatchUp(controls, family, role),
+    run: (controls) => raceWithCatchUps(controls, family, role),
   });
   return [...steps, inCatchUp];
 }
@@ -127,6 +128,27 @@ async function killAllDuring(controls: StepControls, family: string): Promise<vo
 }
 
 /**
+ * A snapshot tends to arrive at the same moment of the repeated action, which may be a harmless
+ * one. So real nodes get a second catch-up, half a period later. The step does not depend on it.
+ */
+async function raceWithCatchUps(
+  controls: StepControls,
+  family: string,
+  role: RoleNodes,
+): Promise<void> {
+  const { record, environment } = controls;
+  await repeatDuringCatchUp(controls, family, role);
+  if (!environment.isRealTime || record.missed !== undefined) return;
+  if (!(await controls.checkpoint('audit'))) return;
+  const period = (controls.secondsOfStart(family) ?? defaultActionSeconds) + eventDelaySeconds;
+  await performStep(controls, {
+    run: () => repeatDuringCatchUp(controls, family, role, period / 2),
+  });
+  delete record.missed;
+  delete record.isUnreached;
+}
+
+/**
  * Repeats the action until a follower has caught up, on that follower if it takes one node. Both
  * may replace the same files, and only a restart shows which version is on the disk.
  */
@@ -134,6 +156,7 @@ async function repeatDuringCatchUp(
   controls: StepControls,
   family: string,
   role: RoleNodes,
+  delaySeconds = 0,
 ): Promise<void> {
   const catchUp = await lagFollower(controls, role);
   const follower = { target: 'one', order: catchUp.nodes };
@@ -156,6 +179,7 @@ async function repeatDuringCatchUp(
   };
   // The kill does not wait for the action, whose next run might repair the files.
   const reconnectAndKill = async (): Promise<void> => {
+    if (delaySeconds > 0) await controls.wait(delaySeconds);
     await catchUp.fire(false);
     await catchUp.finish(false);
     state.hasCaughtUp = true;
