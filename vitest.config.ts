@@ -11,7 +11,7 @@ process.env['NODE_COMPILE_CACHE'] ??= join(tmpdir(), 'node-compile-cache');
  * End-to-end tests that need the host for themselves: they judge how busy it is, clean up what any
  * run has left, or use up something that all runs need.
  */
-const alone = ['test/e2e/{bad-starts,clean,docker-host,kills,overloaded-host}.test.ts'];
+const alone = ['test/e2e/{bad-starts,clean,docker-host,kills,overloaded-host,sweep-jobs}.test.ts'];
 
 /** End-to-end files that take minutes. One that started late would run on while cores are idle. */
 const longest =

@@ -17,6 +17,7 @@ export interface LiveRun extends Pick<
   | 'explorationWatch'
   | 'deadline'
   | 'endSteps'
+  | 'job'
   | 'program'
   | 'portSearch'
   | 'memoryKey'

@@ -190,6 +190,7 @@ function passedToPhases(run: LiveRun) {
   const { originNs, program, explorationWatch, deadline, portSearch, memoryKey } = run;
   return {
     endSteps: run.endSteps,
+    job: run.job,
     originNs,
     program,
     explorationWatch,

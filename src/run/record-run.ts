@@ -113,6 +113,7 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
     },
     // A simulated run must depend only on its plan.
     endSteps: runtime.isVirtual ? undefined : options.endSteps,
+    job: options.job,
     deadline,
     signal: deadline ? AbortSignal.any([options.signal, deadline.signal]) : options.signal,
     stopNow: options.stopNow,

@@ -7,7 +7,7 @@ import type { IsKnown } from './verdict/new-first.ts';
 import type { RunSnapshot } from './watch.ts';
 
 export interface RunOptions
-  extends LoadWatchOptions, Pick<RunContext, 'explorationWatch' | 'deadline' | 'endSteps'> {
+  extends LoadWatchOptions, Pick<RunContext, 'explorationWatch' | 'deadline' | 'endSteps' | 'job'> {
   /** The definitions that contain the plan's system. */
   readonly definitions: Definitions;
   readonly outFolder: string;

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import type { Finding } from '../core/findings/verdict.ts';
 import { watchStorage } from '../core/host/storage-watch.ts';
 import type { Plan } from '../core/model/plan.ts';
+import { withoutJob } from '../core/model/shard.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
 import { openJudge } from '../judge/judge.ts';
 import { redactRecord } from '../redaction/records.ts';
@@ -42,8 +43,10 @@ export interface RunResult {
  */
 export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResult> {
   using deadline = modeOf(plan).running.startDeadline?.(plan);
+  // A job alone has nobody to ask for its steps, so its replay is the whole sweep.
+  const runnable = runnablePlan(options.job ? plan : withoutJob(plan));
   // A run starts again, in a new folder, if it finds that its services listen on undeclared ports.
-  return await withFoundPorts(runnablePlan(plan), options, (each, search) =>
+  return await withFoundPorts(runnable, options, (each, search) =>
     runInNewFolder(each, { ...options, deadline }, search),
   );
 }

@@ -78,6 +78,11 @@ const plan = object({
   sweep: object({
     fixed: z.array(z.enum(derivedSettings), 'a list of settings'),
     continued: continuationSchema.exactOptional(),
+    job: object({
+      index: z.int('a whole number').min(1, 'at least 1'),
+      of: z.int('a whole number').min(1, 'at least 1').max(64, 'at most 64'),
+      startSeconds: z.int('a whole number').min(0, 'at least 0'),
+    }).exactOptional(),
     isFurther: z.literal(true, 'true').exactOptional(),
     dividesWorkloads: z.literal(true, 'true').exactOptional(),
     branchOf: text.exactOptional(),

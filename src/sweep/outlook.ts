@@ -2,6 +2,8 @@
  * Estimates the work that a sweep has left, for its progress. A sweep learns many of its steps as
  * it goes, so a count of the known ones would grow. This reserves their budgets from the start.
  */
+import type { SweepDepth } from '../core/model/sweep.ts';
+import type { WorkEstimate } from '../run/shards/division.ts';
 import { learnsCrashPoints } from './planner/obstacles.ts';
 import type { Share } from './planner/share.ts';
 import type { SweptSystem } from './planner/system.ts';
@@ -36,10 +38,8 @@ export class Outlook {
   ) {
     const { depth } = system.resolved.sweep!;
     const images = weightOf(own) === 0 ? 0 : weightOf(own) / weightOf(planned);
-    const { trials } = imageBudgets[depth];
-    const likelyTrials = Math.min(trials, (imageBudgets.reduced.trials * allDepthFactor) / 4);
     let afterSteps = finalReadsSeconds + furtherWorkloadSeconds(system.plan);
-    afterSteps += images * likelyTrials * imageTrialSeconds;
+    afterSteps += images * trialSeconds(depth);
     if (hasPoints && learnsCrashPoints(system)) {
       const origins = originsIn(planned).filter((origin) => share?.hasPointsOf(origin) ?? true);
       const seconds = sum(origins.map((origin) => workOfPoints(origin, depth).seconds));
@@ -58,6 +58,30 @@ export class Outlook {
     return steps + this.#pointReserve + this.#afterSteps;
   }
 }
+
+/** The points and the trials of images that the bundles of these steps lead to. */
+export function workImpliedBy(
+  { hasPoints }: Catalogue,
+  system: SweptSystem,
+  planned: readonly Step[],
+): WorkEstimate[] {
+  if (!hasPoints || !learnsCrashPoints(system)) return [];
+  const { depth } = system.resolved.sweep!;
+  const recordings = planned.filter(({ imageWeight }) => imageWeight);
+  const share = recordings.length > 0 ? shareBesideImages : 1;
+  const ofPoints = originsIn(planned)
+    .map((origin) => workOfPoints(origin, depth))
+    .map(({ bundle, seconds }) => ({ bundle, seconds: seconds * share }));
+  const ofTrials = recordings.map((step) => ({
+    bundle: workOf(step).bundle,
+    seconds: (trialSeconds(depth) * step.imageWeight!) / weightOf(recordings),
+  }));
+  return [...ofPoints, ...ofTrials];
+}
+
+const trialSeconds = (depth: SweepDepth): number =>
+  Math.min(imageBudgets[depth].trials, (imageBudgets.reduced.trials * allDepthFactor) / 4) *
+  imageTrialSeconds;
 
 const secondsOf = (step: Step): number => (step.point ? pointSeconds : workOf(step).seconds);
 

@@ -15,8 +15,9 @@ import { calmStep, type SweepStep } from '../core/model/sweep.ts';
 import { excusesFailedReads } from '../run/clusters/cluster-turn.ts';
 import type { ActiveRun } from '../run/phases/active-run.ts';
 import type { StepControls } from './controls.ts';
+import { JobSteps } from './job-steps.ts';
 import { memoryOf } from './memory.ts';
-import { Outlook } from './outlook.ts';
+import { Outlook, workImpliedBy } from './outlook.ts';
 import { requireCondition } from './perform.ts';
 import { plannedSteps } from './planner/plan-steps.ts';
 import { promisesAtRisk } from './planner/promises-at-risk.ts';
@@ -40,6 +41,8 @@ export class SweepRunner {
   readonly #state: SweepState;
   readonly #controls: StepControls;
   #left: Step[] = [];
+  /** In a job, the steps that it may still get. `#left` has only those that it has got. */
+  #shared: JobSteps | undefined;
   #outlook: Outlook | undefined;
   #rounds: Rounds | undefined;
   /** The entries of nemeses and phases in the current attempt. */
@@ -52,7 +55,7 @@ export class SweepRunner {
     this.#controls = subject.controls;
     this.#controls.mustStop = () => this.#state.mustStop();
     const { timings } = memoryOf(run.memoryKey);
-    if (timings) this.#controls.timings.inherit(timings);
+    if (timings) this.#controls.timings.adopt(timings.measured);
     run.listeners.add((entry) => {
       if (!isClient(entry.process)) this.#marks.push(entry);
     });
@@ -64,9 +67,11 @@ export class SweepRunner {
     await this.#runCalm();
     await this.#plan();
     while (!ending.aborted) {
-      this.#extend(await this.#subject.furtherSteps?.(this.#left));
-      if (this.#left.length === 0) this.#beginRound();
-      if (this.#left.length === 0) break;
+      const shared = this.#shared;
+      if (shared && state.mayContinue()) await shared.fill(this.#left);
+      this.#extend(await this.#subject.furtherSteps?.(this.#allLeft()));
+      if (this.#allLeft().length === 0) this.#beginRound();
+      if (this.#allLeft().length === 0) break;
       if (this.#run.endSteps?.aborted) {
         state.note('sweep-stopped', null);
         break;
@@ -74,12 +79,18 @@ export class SweepRunner {
       if (state.needsFreshCluster()) return this.#handOver();
       if (!state.mayContinue()) break;
 
-      const step = this.#left.shift()!;
+      if (this.#left.length === 0) await shared!.fillWithClosing(this.#left);
+      const step = this.#left.shift();
+      if (step === undefined) continue;
       if (step.expand) this.#extend(await step.expand(this.#controls.environment));
       else await this.#runStep(step);
       state.turn?.endStep(step.name.id);
     }
     return this.#subject.finish();
+  }
+
+  #allLeft(): Step[] {
+    return [...this.#left, ...(this.#shared?.waiting ?? [])];
   }
 
   async #runCalm(): Promise<void> {
@@ -92,7 +103,7 @@ export class SweepRunner {
   }
 
   async #plan(): Promise<void> {
-    const { plan, resolved, memoryKey } = this.#run;
+    const { plan, resolved, memoryKey, job } = this.#run;
     const { catalogue } = this.#subject;
     const { system, facts } = await this.#subject.survey();
     const { steps, notTried } = plannedSteps(catalogue, system);
@@ -111,8 +122,15 @@ export class SweepRunner {
       ...facts,
       steps: namesOfSteps(this.#left),
       notTried: [...notTried, ...facts.notTried, ...uncoveredBy(catalogue, system)],
-      ...present({ shard: share?.divided(steps) }),
+      ...present({ shard: job ? { own: steps.map(idOf), elsewhere: [] } : share?.divided(steps) }),
     });
+    if (job === undefined) return;
+    const implied = workImpliedBy(catalogue, system, steps);
+    const context = { job, state: this.#state, timings: this.#controls.timings, implied };
+    // A step that the last cluster has learned is known to no other job.
+    const isShared = (step: Step): boolean => steps.some((each) => idOf(each) === idOf(step));
+    this.#shared = new JobSteps(context, this.#left.filter(isShared));
+    this.#left = this.#left.filter((step) => !isShared(step));
   }
 
   #beginRound(): void {
@@ -141,7 +159,9 @@ export class SweepRunner {
     this.#run.interpreter.showStep({
       name: id,
       ...(rounds.current > 1 && { detail: `round ${rounds.current}` }),
-      workLeft: this.#outlook!.workFrom(step, [...this.#left, ...rounds.laterSteps]),
+      workLeft:
+        this.#shared?.workLeft ??
+        this.#outlook!.workFrom(step, [...this.#left, ...rounds.laterSteps]),
     });
     this.#subject.beginStep(step, this.#left[0]);
 
@@ -218,12 +238,14 @@ export class SweepRunner {
 
   async #handOver(): Promise<void> {
     const memory = memoryOf(this.#run.memoryKey);
-    memory.steps = this.#left;
+    memory.steps = this.#allLeft();
     memory.timings = this.#controls.timings;
     const used = await this.#subject.handOver?.();
     this.#state.note('sweep-handover', this.#state.turn!.handover(used));
   }
 }
+
+const idOf = ({ name }: Step): string => name.id;
 
 const namesOfSteps = (steps: readonly Step[]): SweepStep[] =>
   steps.filter(({ expand }) => expand === undefined).map(({ name }) => name);

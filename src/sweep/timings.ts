@@ -1,6 +1,7 @@
 /** Derives the waits of a sweep from how long its system takes to start, fail over and recover. */
 import { patienceSeconds } from '../core/model/plan.ts';
 import type { RoleNodes } from '../core/model/topology.ts';
+import type { Failover, MeasuredTimings, RoleTimings } from '../run/shards/job.ts';
 import type { StepEnvironment } from './environment.ts';
 
 /** Longer than common election timeouts. */
@@ -19,11 +20,18 @@ export interface StepRecovery {
 /** How often a late election may earn a role another whole wait. */
 const secondChancesMax = 2;
 
-interface Failover {
-  readonly seconds: number;
-  /** The leader's connections stayed open. After a kill, peers may not wait for its lease. */
-  readonly isSilent: boolean;
-}
+const unmeasured: RoleTimings = {
+  failovers: [],
+  hasNoFailover: false,
+  hasLastingLeader: false,
+  lateElections: [],
+};
+
+/** How much is known of a role. It grows with each measurement. */
+const amountOf = (role: RoleTimings): number =>
+  2 * (role.failovers.length + role.lateElections.length) +
+  Number(role.hasNoFailover) +
+  Number(role.hasLastingLeader);
 
 type Bounds = Pick<StepEnvironment, 'recoveryBoundSeconds' | 'isBoundFixed' | 'startSeconds'> &
   Partial<Pick<StepEnvironment, 'promises'>>;
@@ -35,12 +43,7 @@ export class Timings {
   readonly rolesWithoutElection = new Set<string>();
   readonly #bounds: Bounds;
   readonly #quickestElections = new Map<string, number>();
-  #failovers = new Map<string, readonly Failover[]>();
-  #rolesWithoutFailover = new Set<string>();
-  /** The roles whose leader has stayed throughout a cut that it may survive. */
-  #rolesWithLastingLeader = new Set<string>();
-  /** By role, the seconds within which each election came that a step had given up on. */
-  #lateElections = new Map<string, readonly number[]>();
+  readonly #roles = new Map<string, RoleTimings>();
   #slowestRecovery = 0;
   #lastRecovery = 0;
 
@@ -48,33 +51,40 @@ export class Timings {
     this.#bounds = bounds;
   }
 
-  /** Takes over the measurements of the cluster that this one replaces. */
-  inherit(earlier: Timings): void {
-    this.#failovers = earlier.#failovers;
-    this.#rolesWithoutFailover = earlier.#rolesWithoutFailover;
-    this.#rolesWithLastingLeader = earlier.#rolesWithLastingLeader;
-    this.#lateElections = earlier.#lateElections;
-    this.#slowestRecovery = earlier.#slowestRecovery;
+  get measured(): MeasuredTimings {
+    return { roles: Object.fromEntries(this.#roles), slowestRecovery: this.#slowestRecovery };
+  }
+
+  /** Takes over what another cluster has measured, for the roles of which it knows more. */
+  adopt({ roles, slowestRecovery }: MeasuredTimings): void {
+    for (const [name, other] of Object.entries(roles))
+      if (amountOf(other) > amountOf(this.#of(name))) this.#roles.set(name, other);
+    this.#slowestRecovery = Math.max(this.#slowestRecovery, slowestRecovery);
+  }
+
+  /** Whether a step has seen the role fail over, or has waited for that in vain. */
+  hasMeasured(role: string): boolean {
+    const { failovers, hasNoFailover, lateElections } = this.#of(role);
+    return hasNoFailover || failovers.length + lateElections.length > 0;
   }
 
   noteFailover({ name }: RoleNodes, failover: Failover): void {
-    this.#failovers.set(name, [...(this.#failovers.get(name) ?? []), failover]);
+    this.#update(name, { failovers: [...this.#of(name).failovers, failover] });
   }
 
   noteNoFailover({ name }: RoleNodes): void {
-    this.#rolesWithoutFailover.add(name);
+    this.#update(name, { hasNoFailover: true });
   }
 
   /** The role does elect leaders, although a wait for that was in vain. */
   noteLateElection({ name }: RoleNodes, seconds: number): void {
-    const earlier = this.#lateElections.get(name) ?? [];
-    if (earlier.length === secondChancesMax) return;
-    this.#lateElections.set(name, [...earlier, seconds]);
-    this.#rolesWithoutFailover.delete(name);
+    const { lateElections } = this.#of(name);
+    if (lateElections.length === secondChancesMax) return;
+    this.#update(name, { lateElections: [...lateElections, seconds], hasNoFailover: false });
   }
 
   noteLastingLeader({ name }: RoleNodes): void {
-    this.#rolesWithLastingLeader.add(name);
+    this.#update(name, { hasLastingLeader: true });
   }
 
   noteRecovery(seconds: number): void {
@@ -97,7 +107,8 @@ export class Timings {
   /** False if the role has lost its leader, and has never replaced one. */
   mayFailOver({ name }: RoleNodes): boolean {
     if (this.#bounds.promises?.failover === false) return false;
-    return this.#failovers.has(name) || !this.#rolesWithoutFailover.has(name);
+    const { failovers, hasNoFailover } = this.#of(name);
+    return failovers.length > 0 || !hasNoFailover;
   }
 
   /** How long a fault must last for the role's nodes to react to it. */
@@ -109,18 +120,16 @@ export class Timings {
   /** How long to wait for a failover. The whole patience is spent in vain at most once per role. */
   failoverSecondsMax({ name }: RoleNodes): number {
     const measured = Math.max(outageSecondsMin, 3 * this.#slowestFailover(name));
-    const patience = this.#patience(Math.max(measured, ...(this.#lateElections.get(name) ?? [])));
-    const isRuledOut =
-      this.#bounds.promises?.failover === false || this.#rolesWithoutFailover.has(name);
+    const patience = this.#patience(Math.max(measured, ...this.#of(name).lateElections));
+    const isRuledOut = this.#bounds.promises?.failover === false || this.#of(name).hasNoFailover;
     return isRuledOut ? Math.min(measured, patience) : patience;
   }
 
   /** How long to wait for a failover that a cut or a pause may or may not cause. */
   electionSecondsMax(role: RoleNodes): number {
     const { name } = role;
-    const isKnown =
-      this.#rolesWithLastingLeader.has(name) ||
-      this.#failovers.get(name)?.some(({ isSilent }) => isSilent);
+    const { hasLastingLeader, failovers } = this.#of(name);
+    const isKnown = hasLastingLeader || failovers.some(({ isSilent }) => isSilent);
     const measured = Math.max(outageSecondsMin, 2 * this.#slowestFailover(name));
     return Math.min(this.failoverSecondsMax(role), isKnown ? measured : Infinity);
   }
@@ -148,8 +157,16 @@ export class Timings {
 
   /** The factor by which long leases make each repetition of a fault dearer; at least 1. */
   get slowness(): number {
-    const seconds = Array.from(this.#failovers.keys(), (name) => this.#usualFailover(name));
+    const seconds = Array.from(this.#roles.keys(), (name) => this.#usualFailover(name));
     return Math.max(1, Math.ceil(Math.max(0, ...seconds) / quickFailoverSeconds));
+  }
+
+  #of(name: string): RoleTimings {
+    return this.#roles.get(name) ?? unmeasured;
+  }
+
+  #update(name: string, change: Partial<RoleTimings>): void {
+    this.#roles.set(name, { ...this.#of(name), ...change });
   }
 
   #patience(measuredSeconds: number): number {
@@ -158,17 +175,17 @@ export class Timings {
   }
 
   #expectedRecovery(): number {
-    const failovers = Array.from(this.#failovers.keys(), (name) => this.#slowestFailover(name));
+    const failovers = Array.from(this.#roles.keys(), (name) => this.#slowestFailover(name));
     return 2 * Math.max(this.#slowestRecovery, ...failovers);
   }
 
   #slowestFailover(name: string): number {
-    return Math.max(0, ...(this.#failovers.get(name) ?? []).map(({ seconds }) => seconds));
+    return Math.max(0, ...this.#of(name).failovers.map(({ seconds }) => seconds));
   }
 
   /** The median of the silent failovers or of the others, whichever is longer. */
   #usualFailover(name: string): number {
-    const kinds = Map.groupBy(this.#failovers.get(name) ?? [], ({ isSilent }) => isSilent);
+    const kinds = Map.groupBy(this.#of(name).failovers, ({ isSilent }) => isSilent);
     const medians = Array.from(
       kinds.values(),
       (same) => same.toSorted((a, b) => a.seconds - b.seconds)[same.length >> 1]!.seconds,

@@ -26,6 +26,16 @@ export interface ShardFolders extends Disposable {
   readonly folders: readonly string[];
   /** Errors that no folder records. They fail the command under any `--fail-on`. */
   readonly errors: readonly DspError[];
+  /** Present if the host's load has decided it. */
+  readonly concurrency?: Concurrency;
+}
+
+export interface Concurrency {
+  /** The clusters that have shared the steps, without those of further workloads. */
+  readonly jobs: number;
+  readonly mostAtOnce: number;
+  /** Why the clusters cannot share a host. */
+  readonly whyAlone: string | undefined;
 }
 
 /** A sweep has no time limit as a whole, because each of its waits has one. */
@@ -39,4 +49,7 @@ export function splitPlan(plan: Plan, parts: number): Plan[] {
   return splitShard(shardOf(plan) ?? { index: 1, of: 1 }, parts).map(planOf);
 }
 
-export const shardLabel = ({ options }: Plan): string => `shard ${options[sweepShard]}`;
+export function shardLabel({ options, sweep, workload }: Plan): string {
+  if (sweep?.isFurther) return `workload ${workload}`;
+  return sweep?.job ? `job ${sweep.job.index}` : `shard ${options[sweepShard]}`;
+}

@@ -7,6 +7,7 @@ import { takeCounts } from '../../runtimes/coverage/session.ts';
 import { type Definitions, definitionsFor } from '../../run/plan/definitions.ts';
 import { runPlan } from '../../run/run.ts';
 import type { RunOptions } from '../../run/run-options.ts';
+import type { Job } from '../../run/shards/job.ts';
 import { judgeSimulated, simulate } from '../../run/simulate.ts';
 import type { RunVerdict } from '../../run/verdict/verdict-from.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
@@ -20,6 +21,7 @@ export interface StopSignals {
   readonly stopNow: AbortSignal;
   /** When it aborts, a sweep begins no further step. */
   readonly endSteps?: AbortSignal;
+  readonly job?: Job | undefined;
   readonly onWarning?: (line: string) => void;
   readonly onEvent?: (event: ShardEvent) => void;
 }

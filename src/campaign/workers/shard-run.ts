@@ -7,10 +7,10 @@ import type { RunOptions } from '../../run/run-options.ts';
 import { violationOptions } from '../violation-options.ts';
 import type { ShardEvent, ShardSettings } from './task.ts';
 
-/** Rejects, and leaves no folder, if the cluster cannot share its host with others. */
+/** Rejects, and leaves no folder, if the cluster has to share its host with others and cannot. */
 export async function runShard(
   plan: Plan,
-  { policy, ...settings }: ShardSettings,
+  { policy, mayRunAlone, ...settings }: ShardSettings,
   options: RunOptions,
   send: (event: ShardEvent) => void,
 ): Promise<RunResult> {
@@ -19,7 +19,7 @@ export async function runShard(
   const onCollision = (error: DspError): void => {
     if (!collided.signal.aborted)
       send({ kind: 'collision', message: error.message, hint: error.hint });
-    collided.abort(error);
+    if (!mayRunAlone) collided.abort(error);
   };
   try {
     const result = await runPlan(plan, {

@@ -1,6 +1,7 @@
 /** The messages between a worker process and its parent: a task and its outcome, as plain data. */
 import type { Plan } from '../../core/model/plan.ts';
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
+import type { Assignment, WorkRequest } from '../../run/shards/job.ts';
 import type { FileCoverage } from '../../runtimes/coverage/run-coverage.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import type { FailureKind } from '../fingerprint.ts';
@@ -40,6 +41,8 @@ export interface ShardSettings {
   readonly stopOnViolation: boolean;
   readonly checkDeterminism: boolean;
   readonly policy?: FailurePolicy | undefined;
+  /** A `collision` does not end it, because the parent may start no other cluster. */
+  readonly mayRunAlone?: boolean;
 }
 
 export type ShardEvent =
@@ -52,7 +55,7 @@ export type ShardEvent =
       readonly line: string;
       readonly stoppedBy: FailureKind | undefined;
     }
-  /** The cluster cannot share its host with others, and the task will fail. */
+  /** The cluster cannot share its host with others. Unless it may run alone, the task will fail. */
   | { readonly kind: 'collision'; readonly message: string; readonly hint: string | undefined };
 
 export type TaskOutcome = JudgedOutcome | UnjudgedOutcome;
@@ -117,6 +120,8 @@ export type TaskResult = Omit<JudgedOutcome, 'how' | 'wallSeconds'>;
 
 export type ToWorker =
   | { readonly kind: 'task'; readonly task: Task }
+  /** The response to a job's request. */
+  | { readonly kind: 'assignment'; readonly assignment: Assignment }
   /** Let a sweep begin no further step. */
   | { readonly kind: 'end-steps' }
   /** Heal, end the run, and judge the recorded history. */
@@ -127,5 +132,6 @@ export type FromWorker =
   /** Any number of these precede the result. */
   | { readonly kind: 'warning'; readonly line: string }
   | { readonly kind: 'event'; readonly event: ShardEvent }
+  | { readonly kind: 'request'; readonly request: WorkRequest }
   | ({ readonly kind: 'judged' } & TaskResult)
   | { readonly kind: 'failed'; readonly message: string };

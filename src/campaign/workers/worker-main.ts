@@ -7,9 +7,11 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import { messageOf } from '../../core/errors.ts';
+import { jobOf } from '../../core/model/shard.ts';
 import { reportUnexpectedExit } from '../../judge/unexpected-exit.ts';
 import { endWithParent } from '../../judge/orphan-watch.ts';
 import { interceptUncaughtErrors } from '../../run/clients/uncaught-errors.ts';
+import { type Assignment, Job, type WorkRequest } from '../../run/shards/job.ts';
 import { perform } from './perform.ts';
 import type { FromWorker, ShardEvent, Task, ToWorker } from './task.ts';
 
@@ -23,11 +25,15 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal
 let endSteps = new AbortController();
 let stop = new AbortController();
 let stopNow = new AbortController();
+/** A job makes one request at a time. */
+let onAssignment: ((assignment: Assignment) => void) | undefined;
 
 process.on('message', (message: ToWorker) => {
   switch (message.kind) {
     case 'task':
       return void handleTask(message.task);
+    case 'assignment':
+      return onAssignment?.(message.assignment);
     case 'end-steps':
       return endSteps.abort();
     case 'stop':
@@ -47,10 +53,16 @@ async function handleTask(task: Task): Promise<void> {
     const onWarning = (line: string): void => send({ kind: 'warning', line });
     const onEvent = (event: ShardEvent): void => send({ kind: 'event', event });
     const stops = { signal: stop.signal, stopNow: stopNow.signal, endSteps: endSteps.signal };
-    send({ kind: 'judged', ...(await perform(task, { ...stops, onWarning, onEvent })) });
+    const job = task.shard && jobOf(task.plan) && new Job(askParent);
+    send({ kind: 'judged', ...(await perform(task, { ...stops, job, onWarning, onEvent })) });
   } catch (thrown) {
     send({ kind: 'failed', message: messageOf(thrown) });
   }
+}
+
+function askParent(request: WorkRequest): Promise<Assignment> {
+  send({ kind: 'request', request });
+  return new Promise((resolve) => (onAssignment = resolve));
 }
 
 /**

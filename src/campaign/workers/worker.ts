@@ -8,6 +8,7 @@
  */
 import { harnessError } from '../../core/errors.ts';
 import { type ChildHandle, startChild, timerMsMax } from '../../judge/child.ts';
+import type { Assignment, WorkRequest } from '../../run/shards/job.ts';
 import { snapshotFolder } from '../../runtimes/leftovers/snapshot-folder.ts';
 import type {
   FromWorker,
@@ -33,6 +34,8 @@ export interface ShardWatch {
   readonly onEvent: (event: ShardEvent) => void;
   /** Aborts to let the shard begin no further step. */
   readonly endSteps?: AbortSignal;
+  /** Gives a job its next step. */
+  readonly onRequest?: ((request: WorkRequest) => Assignment) | undefined;
 }
 
 export interface WorkerOptions {
@@ -143,6 +146,8 @@ function sendTask(
     const onMessage = (message: FromWorker) => {
       if (message.kind === 'warning') warnOnce(warn, message.line);
       else if (message.kind === 'event') shard?.onEvent(message.event);
+      else if (message.kind === 'request')
+        send({ kind: 'assignment', assignment: shard!.onRequest!(message.request) });
       else settle(outcomeOf(message));
     };
     const onClose = (status: number | null, exitSignal: string | null) =>
@@ -171,7 +176,7 @@ function sendTask(
   });
 }
 
-function outcomeOf(message: Exclude<FromWorker, { kind: 'warning' | 'event' }>): UntimedOutcome {
+function outcomeOf(message: Extract<FromWorker, { kind: 'judged' | 'failed' }>): UntimedOutcome {
   if (message.kind === 'failed') return { how: 'failed', message: message.message };
   const { kind: _, ...judged } = message;
   return { how: 'judged', ...judged };

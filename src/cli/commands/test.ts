@@ -163,7 +163,7 @@ export async function runTest(typed: TestFlags): Promise<number> {
   const { runAll } = await import('../run-all.ts');
   const { runShards } = await import('../shards/run-shards.ts');
   const { json, details, quiet, verbose } = flags;
-  const jobs = division ?? (await defaultDivisionOf(flags, plans.first, settings));
+  const jobs = division ?? defaultDivisionOf(flags, plans.first, settings);
   const execute: RunAllOptions['execute'] =
     jobs && ((plan, options) => runShards(plan, options, jobs));
   const { retryingUnknown } = await import('../retry-unknown.ts');

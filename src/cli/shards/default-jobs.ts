@@ -1,6 +1,6 @@
-/** Decides how many clusters a sweep runs at once if `--jobs` does not say. */
-import { availableParallelism, cpus } from 'node:os';
-import { setTimeout as sleep } from 'node:timers/promises';
+/** Decides how many clusters a sweep may run at once if `--jobs` does not say, and reports it. */
+import { availableParallelism } from 'node:os';
+import type { Concurrency } from '../../campaign/shards/shard-source.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { hasExternalRoles, usesEnv } from '../../core/model/roles.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
@@ -11,48 +11,56 @@ import type { ResolvedPlan } from '../../run/plan/resolved-plan.ts';
 import { sweepsCluster } from '../../run/plan/sweep-settings.ts';
 import { noNetworks } from '../../runtimes/network/namespaces/available.ts';
 
-/** Each shard repeats the first steps, and its cluster ages less. */
-const jobsMax = 4;
-const nodesPerCore = 3;
+const clustersPerCore = 2;
 const bytesPerNode = 2 ** 30;
-const sampleMs = 300;
 
 export interface HostCapacity {
-  readonly idleCores: number;
+  readonly cores: number;
   readonly freeBytes: number;
 }
 
-export async function defaultJobs(plan: Plan, resolved: ResolvedPlan): Promise<number> {
-  const nodes = topologyOf(plan).nodes.length;
-  if (!mayDivide(plan, resolved) || noNetworks(nodes) !== undefined) return 1;
-  return jobsWithin({ idleCores: await idleCores(), freeBytes: process.availableMemory() }, nodes);
+/** Whether it is a whole sweep of real servers. Nothing else gets further clusters unasked. */
+export function isWholeClusterSweep(
+  plan: Plan,
+  { system, workload, sweep }: ResolvedPlan,
+): boolean {
+  const isWhole = sweep !== undefined && sweep.only === undefined && shardOf(plan) === undefined;
+  const isReal = !usesEnv(system) && !traitsOf(plan.runtime).isVirtual;
+  return isWhole && isReal && sweepsCluster(workload);
 }
 
-export function jobsWithin({ idleCores: cores, freeBytes }: HostCapacity, nodes: number): number {
-  const byCores = Math.round(cores) / Math.ceil(nodes / nodesPerCore);
-  return Math.max(1, Math.floor(Math.min(jobsMax, byCores, freeBytes / (nodes * bytesPerNode))));
-}
+/** The measured load decides how many of them run. */
+export const clustersMaxOf = (plan: Plan): number =>
+  clustersWithin(
+    { cores: availableParallelism(), freeBytes: process.availableMemory() },
+    topologyOf(plan).nodes.length,
+  );
+
+export const clustersWithin = ({ cores, freeBytes }: HostCapacity, nodes: number): number =>
+  Math.max(1, Math.min(clustersPerCore * cores, Math.floor(freeBytes / (nodes * bytesPerNode))));
 
 /** dsp cannot see what the user's code shares, and a neighbour could break a bound on latency. */
-function mayDivide(plan: Plan, { system, workload, sweep, nemeses }: ResolvedPlan): boolean {
-  const isWhole = sweep !== undefined && sweep.only === undefined && shardOf(plan) === undefined;
-  if (!isWhole || !sweepsCluster(workload) || usesEnv(system)) return false;
-  const isIsolated =
-    traitsOf(plan.runtime).hasHostProxies &&
-    plan.network !== 'host' &&
-    !hasExternalRoles(system) &&
-    !system.outside?.length;
-  const hasCustomSteps = nemeses.some(({ custom }) => custom) || Boolean(sweep.scenarios?.length);
+export function whyOneCluster(
+  plan: Plan,
+  { system, sweep, nemeses }: ResolvedPlan,
+): string | undefined {
+  if (hasExternalRoles(system) || system.outside?.length)
+    return 'the nodes use services that dsp does not start';
+  if (nemeses.some(({ custom }) => custom) || sweep!.scenarios?.length)
+    return 'custom faults and scenarios might affect a second one';
   const hasBounds =
     Object.keys(calmBoundsOf(plan, system, false)).length > 0 ||
     system.stallSecondsMax?.(plan.options) !== undefined;
-  return isIsolated && !hasCustomSteps && !hasBounds;
+  if (hasBounds) return "a second one could break the system's bounds on latency";
+  const isIsolated =
+    traitsOf(plan.runtime).hasHostProxies &&
+    plan.network !== 'host' &&
+    noNetworks(topologyOf(plan).nodes.length) === undefined;
+  if (!isIsolated) return 'the nodes are not processes in separate networks';
+  return clustersMaxOf(plan) === 1 ? 'two need 1 GB of free memory for each node' : undefined;
 }
 
-async function idleCores(): Promise<number> {
-  const idleMs = (): number => cpus().reduce((sum, { times }) => sum + times.idle, 0);
-  const beforeMs = idleMs();
-  const beganMs = performance.now();
-  await sleep(sampleMs);
-  return Math.min(availableParallelism(), (idleMs() - beforeMs) / (performance.now() - beganMs));
+export function concurrencyText({ mostAtOnce, whyAlone }: Concurrency): string {
+  if (mostAtOnce > 1) return `up to ${mostAtOnce} clusters ran at once; --jobs sets the number`;
+  return `one cluster ran at a time: ${whyAlone ?? 'the host had no room for a second, or too few steps were left'}`;
 }

@@ -1,4 +1,5 @@
 /** Reads from the flags of `dsp test` how many shards a sweep has, and where they run. */
+import { growingJobs } from '../../campaign/shards/growing-jobs.ts';
 import { localShards } from '../../campaign/shards/local-shards.ts';
 import { type ShardSource, splitPlan } from '../../campaign/shards/shard-source.ts';
 import { usageError } from '../../core/errors.ts';
@@ -11,8 +12,9 @@ import { coordinatorFlags } from '../campaign/queue-flags.ts';
 import { coordinatorLimits, takeQueueSettings } from '../campaign/queue-settings.ts';
 import { wholeNumberFlag } from '../numbers.ts';
 import type { OneRunOptions } from '../one-run.ts';
+import { printMessage } from '../output.ts';
 import type { ParsedFlags } from '../select-pattern.ts';
-import { defaultJobs } from './default-jobs.ts';
+import { clustersMaxOf, isWholeClusterSweep, whyOneCluster } from './default-jobs.ts';
 
 export interface Division {
   readonly parts: number;
@@ -20,7 +22,10 @@ export interface Division {
   readonly name: string;
   readonly isLocal: boolean;
   readonly source: ShardSource;
-  /** No flag has asked for it, so one cluster takes over if several cannot share the host. */
+  /**
+   * No flag has asked for it. Its source gets the whole plan, and one cluster takes over if several
+   * cannot share the host.
+   */
   readonly isDefault?: true;
 }
 
@@ -47,11 +52,11 @@ export function divisionOf(
 }
 
 /** For a run that no flag divides. `DSP_JOBS_MAX` limits the number of jobs. */
-export async function defaultDivisionOf(
+export function defaultDivisionOf(
   flags: ParsedFlags,
   plan: Plan,
   options: DivisionOptions,
-): Promise<Division | undefined> {
+): Division | undefined {
   // The kept disks of further clusters would not be where scripts look for them.
   if (modeNameOf(plan) !== 'sweep' || flags['jobs'] !== undefined || options.keep) return undefined;
   const limit = wholeNumberFlag(
@@ -61,11 +66,18 @@ export async function defaultDivisionOf(
     partsMax,
     1,
   );
-  if (limit === 1) return undefined;
-  const division = localJobs(
-    Math.min(limit, await defaultJobs(plan, resolvePlan(plan, options.definitions))),
-  );
-  return division && { ...division, isDefault: true };
+  const { definitions } = options;
+  const resolved = resolvePlan(plan, definitions);
+  if (limit === 1 || !isWholeClusterSweep(plan, resolved)) return undefined;
+  const why = whyOneCluster(plan, resolved);
+  if (why !== undefined) {
+    if (flags['quiet'] !== true) printMessage(`note: one cluster runs at a time: ${why}`);
+    return undefined;
+  }
+  const clustersMax = Math.min(limit, clustersMaxOf(plan));
+  const source: ShardSource = ([whole], work) =>
+    growingJobs(whole!, work, { clustersMax, definitions });
+  return { parts: 1, name: `up to ${clustersMax} jobs`, isLocal: true, source, isDefault: true };
 }
 
 /** Lists the steps of each shard, or else those of the plan. Empty unless it is a sweep. */

@@ -6,7 +6,7 @@ export const parallelFlags = {
   jobs: Flags.string({
     helpValue: '4',
     summary:
-      "divide a sweep's steps among this many clusters, which run at once on this machine [by idle cores, if isolated]",
+      "divide a sweep's steps among this many clusters, which run at once on this machine [as the load allows, if isolated]",
   }),
   shards: Flags.string({
     helpValue: '8',

@@ -54,12 +54,14 @@ export class ShardsProgress {
     const time = timeText(elapsedSeconds, left);
     if (!isLive) return `${time} · ${step}`;
     if (shards.length === 0)
-      return `${barText(this.#finished / this.#planned)} ${time} · ${this.#countText()}`;
+      return `${barText(Math.min(1, this.#finished / this.#planned))} ${time} · ${this.#countText()}`;
     const bar = barText(this.#shareOf(elapsedSeconds, left));
     return [`${bar} ${time}`, ...shards.map((shard) => shard.step)].join(' · ');
   }
 
   #countText(): string {
+    // The number of jobs is not known in advance.
+    if (this.#planned === 1) return this.#finished === 0 ? 'set-up' : 'merge';
     return `${this.#finished} of ${this.#planned} shards done`;
   }
 }

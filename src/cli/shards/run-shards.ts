@@ -24,6 +24,7 @@ import { printMessage } from '../output.ts';
 import { stopwatch } from '../progress/snapshot.ts';
 import { progressView } from '../progress/view.ts';
 import { worstStatus } from '../verdict-status.ts';
+import { concurrencyText } from './default-jobs.ts';
 import type { Division } from './division.ts';
 import { ShardsProgress } from './progress.ts';
 
@@ -56,18 +57,22 @@ async function runDivided(plan: Plan, options: OneRunOptions, division: Division
   const ended = await runWithView(plan, options, division);
   const { stoppedBy, interruption } = ended;
   using shards = ended.shards;
-  const { folders, errors } = shards;
+  const { folders, errors, concurrency } = shards;
   const interruptedBy = interruption.status;
   if (interruption.now.aborted || (folders.length === 0 && interruptedBy !== undefined))
     return { result: undefined, interruptedBy };
-  if (division.isDefault && interruptedBy === undefined) discardIfUnstarted(folders);
+  const wasAlone = concurrency?.mostAtOnce === 1;
+  if (concurrency && !wasAlone && interruptedBy === undefined) discardIfUnstarted(folders);
   if (folders.length === 0) throw errors[0] ?? environmentError('no shard has a result');
-  const result = mergeRuns(folders, outFolder, policy && isKnownUnder(policy), plan);
+  const isKnown = policy && isKnownUnder(policy);
+  const result = mergeRuns(folders, outFolder, isKnown, plan, concurrency?.jobs);
   if (!division.isLocal) addScenario(result.folder, plan, options);
   for (const folder of folders) rmSync(folder, { recursive: true, force: true });
   for (const { message, hint } of errors)
     printMessage(`dsp: ${message}${hint ? ` (${hint})` : ''}`);
-  if (sharesHost && result.verdict.errorCode === 'environment')
+  if (concurrency && !options.quiet && result.verdict.error === undefined)
+    printMessage(`note: ${concurrencyText(concurrency)}`);
+  if (sharesHost && !wasAlone && result.verdict.errorCode === 'environment')
     printMessage(
       'note: if this error occurs only with --jobs, the clusters may share a port or a file',
     );
@@ -101,7 +106,7 @@ async function runWithView(
   division: Division,
 ): Promise<EndedShards> {
   const { keep, stopOnViolation, checkDeterminism, policy, outFolder, quiet } = options;
-  const plans = splitPlan(plan, division.parts);
+  const plans = division.isDefault ? [plan] : splitPlan(plan, division.parts);
   const warnings: string[] = [];
   // Printed after the progress view closes, because closing erases its output.
   using _warnings = { [Symbol.dispose]: () => printMessage(warnings) };

@@ -9,6 +9,7 @@ import type { Stability } from '../seams/stability.ts';
 import type { ExploreSettings } from './explore.ts';
 import type { RunPromises } from './promises.ts';
 import type { Schedule } from './schedule.ts';
+import type { PlannedJob } from './shard.ts';
 import type { Continuation } from './sweep-handover.ts';
 import type { DerivedSetting } from './sweep.ts';
 import type { PlannedRole } from './topology.ts';
@@ -61,6 +62,8 @@ export interface Plan {
   readonly sweep?: {
     readonly fixed: readonly DerivedSetting[];
     readonly continued?: Continuation;
+    /** It shares the steps with other clusters, which dsp starts as the host allows. */
+    readonly job?: PlannedJob;
     /** It is the first round for a further workload of another sweep. */
     readonly isFurther?: true;
     /** Its shards share the further workloads. Without this, the first shard has them all. */

@@ -162,6 +162,8 @@ export interface SweepMarks {
   };
   /** Further steps, for crash points or traffic that a step has shown. */
   'sweep-extended': Pick<SweepMarks['sweep-planned'], 'steps' | 'notTried'>;
+  /** Planned steps that other jobs have taken. */
+  'sweep-ceded': { readonly steps: readonly string[] };
   /** What was tried of the points that were seen. Several marks of one run add up. */
   'sweep-points': {
     readonly depth: SweepDepth;

@@ -3,8 +3,13 @@ import { cpSync, lstatSync, realpathSync } from 'node:fs';
 import { relative } from 'node:path';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
-import { partCountOf, shardOf, withoutShard } from '../../core/model/shard.ts';
-import { clusterFolder, clusterFolders, readCluster } from '../../store/clusters.ts';
+import { jobOf, partCountOf, shardOf, withJob, withoutShard } from '../../core/model/shard.ts';
+import {
+  clusterFolder,
+  clusterFolders,
+  type JudgedCluster,
+  readCluster,
+} from '../../store/clusters.ts';
 import {
   createIn,
   createRunFolder,
@@ -13,6 +18,7 @@ import {
   writeVerdict,
 } from '../../store/run-folder.ts';
 import type { RunResult } from '../run.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
 import { commandsOf } from '../verdict/judge.ts';
 import { mergeVerdicts } from '../verdict/merge/merge-verdicts.ts';
 import { type IsKnown, withNewFirst } from '../verdict/new-first.ts';
@@ -21,23 +27,25 @@ import { type IsKnown, withNewFirst } from '../verdict/new-first.ts';
  * Creates a run in the results folder `outFolder`, and points `latest` to it. The caller writes its
  * reports. Throws a data error if one of the `folders`, which stay as they are, has no verdict,
  * and a usage error if they are shards of different sweeps. `divided` is the plan that they were
- * split from, which may itself be a shard.
+ * split from, which may itself be a shard, and `jobs` the number that have shared its steps.
  */
 export function mergeRuns(
   folders: readonly string[],
   outFolder: string,
   isKnown?: IsKnown,
   divided?: Plan,
+  jobs?: number,
 ): RunResult {
   // One of them may be `latest`, which is about to move.
   const sources = folders.flatMap((each) => clusterFolders(realpathSync(each)));
-  const clusters = sources.map(readCluster);
+  const clusters = sources.map((source) => asOneOf(jobs, readCluster(source)));
   const whole = divided ?? withoutShard(clusters[0]!.plan);
   const merged = withNewFirst(mergeVerdicts(whole, clusters), isKnown);
   const folder = createRunFolder(outFolder, whole, new Date());
+  const origins = folders.flatMap((each) => clusterFolders(each));
   for (const [index, { plan, verdict }] of clusters.entries()) {
     const target = clusterFolder(folder, index + 1);
-    const own = { ...verdict, ...commandsOf(plan, target) };
+    const own = { ...relocated(verdict, origins, folder), ...commandsOf(plan, target) };
     createIn(outFolder, target, () => {
       copyRecords(sources[index]!, target);
       writePlan(target, plan, index === 0 ? runFiles.clusterPlan : runFiles.plan);
@@ -49,10 +57,31 @@ export function mergeRuns(
   const first = clusters[0]!.plan;
   const isWholeSimulation = traitsOf(whole.runtime).isVirtual && shardOf(whole) === undefined;
   const parts = isWholeSimulation ? (shardOf(first)?.of ?? 1) : partCountOf(whole, first);
-  const jobs = parts > 1 && replay.startsWith('npx dsp test ') ? ` --jobs ${parts}` : '';
-  const verdict = { ...merged, replay: replay + jobs, recheck };
+  const flag = parts > 1 && replay.startsWith('npx dsp test ') ? ` --jobs ${parts}` : '';
+  const verdict = { ...relocated(merged, origins, folder), replay: replay + flag, recheck };
   writeVerdict(folder, verdict);
   return { folder, verdict };
+}
+
+/** An error may name a log of its cluster, whose folder is removed after a local merge. */
+function relocated(verdict: VerdictFile, origins: readonly string[], folder: string): VerdictFile {
+  const { errorHint } = verdict;
+  // A further cluster's folder begins with that of the first.
+  const index = origins.findLastIndex((origin) => errorHint?.includes(`${origin}/`));
+  if (errorHint === undefined || index < 0) return verdict;
+  const target = clusterFolder(folder, index + 1);
+  return { ...verdict, errorHint: errorHint.replaceAll(origins[index]!, () => target) };
+}
+
+/** Records how many jobs there were, so that a missing one is noticed. */
+function asOneOf(jobs: number | undefined, cluster: JudgedCluster): JudgedCluster {
+  const { plan, verdict } = cluster;
+  const job = jobOf(plan);
+  if (jobs === undefined || job === undefined) return cluster;
+  return {
+    plan: withJob(plan, { ...job, of: jobs }),
+    verdict: { ...verdict, ...(verdict.shard && { shard: { ...verdict.shard, of: jobs } }) },
+  };
 }
 
 const rewritten = new Set<string>([

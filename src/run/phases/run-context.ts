@@ -21,6 +21,7 @@ import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import type { WireRecording } from '../recording/record-wire.ts';
 import type { StatusWatch } from '../status-events/status-watch.ts';
 import type { UserCode } from '../clients/user-system.ts';
+import type { Job } from '../shards/job.ts';
 
 export interface RunContext {
   readonly plan: Plan;
@@ -65,6 +66,8 @@ export interface RunContext {
   readonly loadWatch?: LoadWatch | undefined;
   /** Aborts to let a sweep begin no further step. That is not an interruption. */
   readonly endSteps?: AbortSignal | undefined;
+  /** Present if a sweep shares its steps with other clusters. */
+  readonly job?: Job | undefined;
   /** Receives the progress of an exploration, and its redacted findings. */
   readonly explorationWatch?: ExplorationWatch | undefined;
   /** The same object in all real clusters of one run, under which they find what they share. */

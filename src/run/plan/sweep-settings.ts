@@ -130,8 +130,9 @@ export const sweepSettingsOf = (plan: Partial<Plan>): SweepSettings => ({
 });
 
 function timeLeftIn({ sweep, timeLimitSeconds }: Partial<Plan>): Partial<SweepSettings> {
-  if (sweep?.continued === undefined || !sweep.fixed.includes('timeLimitSeconds')) return {};
-  return { timeLimitSeconds: timeLimitSeconds! - sweep.continued.seconds };
+  if (!sweep?.fixed.includes('timeLimitSeconds')) return {};
+  const spentSeconds = (sweep.continued?.seconds ?? 0) + (sweep.job?.startSeconds ?? 0);
+  return { timeLimitSeconds: timeLimitSeconds! - spentSeconds };
 }
 
 /** The plan of the cluster that takes over. */

@@ -2,7 +2,7 @@
 import { usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { sweepScenario } from '../../core/model/scenarios.ts';
-import { shardOf } from '../../core/model/shard.ts';
+import { jobOf, shardOf } from '../../core/model/shard.ts';
 import { sweepOnly } from '../../core/model/sweep.ts';
 import {
   isDisclaimed,
@@ -76,7 +76,8 @@ export const hasAllSteps = ({ options, sweep }: Plan): boolean =>
  * `--jobs` splits a shard have exactly that shard's workloads.
  */
 export function furtherWorkloadsOf(plan: Plan): readonly string[] {
-  if (!hasAllSteps(plan)) return [];
+  // Those of a job's sweep run beside the jobs.
+  if (!hasAllSteps(plan) || jobOf(plan)) return [];
   const all = plan.options[sweepWorkloads]?.split(',') ?? [];
   const { index, of } = shardOf(plan) ?? { index: 1, of: 1 };
   const ownerOf = (position: number): number =>

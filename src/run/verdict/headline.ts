@@ -16,10 +16,10 @@ import { orderedDisk } from './disk-model-notes.ts';
 import { eventNotReached } from './event-notes.ts';
 import { missedDatagrams } from '../../../checkers/availability/missed-datagrams.ts';
 import { neverRead } from '../../../checkers/claims/results.ts';
-import { shardName, shardOf } from '../../core/model/shard.ts';
+import { jobOf, shardName, shardOf } from '../../core/model/shard.ts';
 
 export interface Judged {
-  readonly plan: Pick<Plan, 'nemeses'> & Partial<Pick<Plan, 'options'>>;
+  readonly plan: Pick<Plan, 'nemeses'> & Partial<Pick<Plan, 'options' | 'sweep'>>;
   readonly verdict: Verdict;
   /** The results that determine the verdict. */
   readonly deciding: readonly CheckResult[];
@@ -86,9 +86,10 @@ function describeCoverage({ plan, deciding, findings, counts, keys, shortfall }:
   const succeeded = `${grouped(counts.ok)} of ${quantity(counts.operations, 'operation')} succeeded`;
   const sweep = deciding.find(({ checker }) => checker === sweepName);
   const shard = shardOf({ options: plan.options ?? {} });
+  const part = jobOf(plan) ? 'some of the steps' : shard && `shard ${shardName(shard)}`;
   if (sweep !== undefined)
     return [
-      shard ? `only shard ${shardName(shard)}: ${sweep.summary}` : sweep.summary,
+      part ? `only ${part}: ${sweep.summary}` : sweep.summary,
       succeeded,
       ...partialFaults(findings),
       ...unreadData(findings),

@@ -28,7 +28,10 @@ interface DeclaredPattern extends Coverage {
 }
 
 type PatternPlan = Partial<
-  Pick<Plan, 'patternsByRole' | 'patternWorkloads' | 'system' | 'workload' | 'given' | 'options'>
+  Pick<
+    Plan,
+    'patternsByRole' | 'patternWorkloads' | 'system' | 'workload' | 'given' | 'options' | 'sweep'
+  >
 >;
 
 /** `marks` include the faults. */
@@ -50,7 +53,7 @@ export function patternsCheckUnder(
   results: readonly CheckResult[],
   families: readonly string[],
 ): CheckResult[] {
-  const { patternsByRole, system, given, options = {} } = plan;
+  const { patternsByRole, system, given, options = {}, sweep } = plan;
   if (patternsByRole === undefined) return [];
   const declared = declaredPatterns(plan, results, families);
   const unjudged = declared.filter(({ checkers }) => checkers.length === 0);
@@ -59,7 +62,7 @@ export function patternsCheckUnder(
     .filter(({ isImpossible }) => !isImpossible)
     .some(({ name }) => system !== etcd.name || name === given?.pattern);
   // Another shard may judge the pattern, so the merge decides.
-  const isRequired = isWanted && shardOf({ options }) === undefined;
+  const isRequired = isWanted && shardOf({ options, sweep }) === undefined;
   const sentences =
     unjudged.length > 0
       ? unjudged.map(unjudgedText)

@@ -112,7 +112,7 @@ export function withSweep(
     whyUnfinished(steps, sweepFacts, isInterrupted(outline.marks)) ??
     (shard || isBranch(plan) ? undefined : whyVacuous(plan, sweep, [sweepFacts!], checks));
   const notes = traitsOf(plan.runtime).isVirtual && isService ? [effectsUntested] : [];
-  if (shard) notes.push(otherShardsNote(shard));
+  if (shard) notes.push(otherShardsNote(plan));
   const complete = (check: CheckResult): CheckResult =>
     check.checker === sweepName
       ? withCoverage({ ...check, findings: [...check.findings, ...warnings, ...notes] }, sweep, gap)

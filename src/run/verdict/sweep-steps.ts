@@ -39,6 +39,7 @@ import type { Outline, StepCounts } from '../../judge/outline.ts';
 import { recordingOfBranch, skippedByOption } from '../plan/sweep-settings.ts';
 import { otherFaultCommand, singleStepCommand } from '../plan/test-command.ts';
 import { withJudgedPromises } from '../promises/promise-account.ts';
+import { cededIn } from '../shards/shard-result.ts';
 import { firstStartResults } from './first-start-findings.ts';
 import { imageResults, unlessImagesUntried } from './image-results.ts';
 import { withCountedTries } from './merge/steps.ts';
@@ -102,11 +103,12 @@ export function stepResults(
     marks.some(({ f }) => f === 'sweep-stopped') ||
     actionMarks(marks, 'workload-error').length > 0;
   const outcome: StepResult['outcome'] = hasStopped ? 'not-run' : 'cut-off';
+  const ceded = cededIn(marks);
   // The mark comes from a file, so `flatMap` and `stepIn` tolerate values of another shape.
   const skipped = planned
     .flatMap(({ steps }) => steps ?? [])
     .map((step) => Object.assign(stepIn(step), { outcome }))
-    .filter(({ id }) => !ran.some((step) => step.id === id));
+    .filter(({ id }) => !ceded.includes(id) && !ran.some((step) => step.id === id));
 
   // Give each step the command that repeats it alone.
   const withCommand = (step: StepResult): StepResult => ({

@@ -10,7 +10,7 @@ import { memoryOf, type PendingImages } from '../memory.ts';
 import { learnsCrashPoints } from '../planner/obstacles.ts';
 import { firstRoundOf } from '../planner/order.ts';
 import { plannedSteps } from '../planner/plan-steps.ts';
-import { shareOf } from '../planner/share.ts';
+import { pointsOfJob, shareOf } from '../planner/share.ts';
 import { assumedSystem, type SweptSystem } from '../planner/system.ts';
 import type { SweepState } from '../state.ts';
 import { isClosing } from '../step-spec.ts';
@@ -44,7 +44,7 @@ export class Discovery {
     this.#state = state;
     this.#leaders = new LeaderSurvey(controls);
     this.system = { ...assumedSystem(plan, resolved), topology, unavailable };
-    const share = shareOf(clusterCatalogue, plan, resolved);
+    const share = run.job ? pointsOfJob(run.job) : shareOf(clusterCatalogue, plan, resolved);
     const memory = memoryOf(memoryKey);
     const { images, setUpEntries } = memory;
     memory.setUpEntries = undefined;

@@ -1,8 +1,9 @@
 /** Selects one shard's part of a sweep. */
 import type { Plan } from '../../core/model/plan.ts';
-import { shardOf, type Shard, type ShardSteps } from '../../core/model/shard.ts';
+import { shardOf, type Shard, type ShardSteps, withoutJob } from '../../core/model/shard.ts';
 import type { ResolvedPlan } from '../../run/plan/resolved-plan.ts';
 import { divideWork, type BundleOwner, type WorkEstimate } from '../../run/shards/division.ts';
+import type { Job } from '../../run/shards/job.ts';
 import { firstStart, namesFirstStart } from '../../run/sweeps/first-start-marks.ts';
 import type { Catalogue, Step } from '../step.ts';
 import { bundleOfOrigin, type PointOrigin } from '../steps/points/budgets.ts';
@@ -11,15 +12,22 @@ import { plannedSteps } from './plan-steps.ts';
 import { assumedSystem, type SweptSystem } from './system.ts';
 import { firstStartSeconds, originsIn, workOf, workOfPoints } from './work.ts';
 
-/** Undefined for a whole sweep. */
+/** Undefined for a whole sweep, and for a job. */
 export function shareOf(
   catalogue: Catalogue,
   plan: Plan,
   resolved: ResolvedPlan,
 ): Share | undefined {
-  const shard = shardOf(plan);
+  const shard = shardOf(withoutJob(plan));
   return shard && new Share(catalogue, assumedSystem(plan, resolved), shard);
 }
+
+/** Whether the cluster tries the points of an origin. A job learns that while it runs. */
+export type PointShare = Pick<Share, 'hasPointsOf'>;
+
+export const pointsOfJob = (job: Job): PointShare => ({
+  hasPointsOf: (origin) => job.has(bundleOfOrigin(origin)),
+});
 
 export class Share {
   readonly #learnsPoints: boolean;

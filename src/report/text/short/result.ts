@@ -85,7 +85,7 @@ function failureBlocks(run: JudgedRun, layout: Layout): Block[] {
     layout.growingRow(advice === undefined ? undefined : ['', advice], ranks.important),
     layout.list(violations, ranks.essential, 2),
     layout.list(warningRows(verdict), ranks.essential, 2),
-    layout.growingRow(sweep && ['sweep', tallyOf(sweep)], ranks.essential),
+    layout.growingRow(sweep?.length ? ['sweep', tallyOf(sweep)] : undefined, ranks.essential),
     // A sweep stops at a violation, so its gaps say little.
     ...(isUnknown || (exploration && verdict.verdict !== 'error')
       ? gapBlocks(run, layout, isUnknown ? ranks.important : ranks.useful)

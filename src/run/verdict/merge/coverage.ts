@@ -23,7 +23,7 @@ import {
   withCoverage,
 } from '../sweep-check.ts';
 import type { Gap } from '../sweep-required.ts';
-import { mergeSteps } from './steps.ts';
+import { hasRun, mergeSteps } from './steps.ts';
 import { passedTries, triesIn, whyTooFewTries } from './tries.ts';
 
 export function mergedSweepCheck(
@@ -42,7 +42,7 @@ export function mergedSweepCheck(
     )
     .filter(({ type, summary }) => type !== unfinishedCheck && !misses.has(summary))
     .filter(({ type, title }) => type !== stepRemedy && title !== otherShards)
-    .concat(isShard ? otherShardsNote(shardOf(plan)!) : []);
+    .concat(isShard ? otherShardsNote(plan) : []);
   const facts = verdicts.flatMap(({ sweepFacts }) => sweepFacts ?? []);
   // The promises that only a further workload tests must have passed a step too.
   const checks = clusters.flatMap((cluster) => cluster.plan.checks ?? []);
@@ -94,11 +94,12 @@ function chainsOf(clusters: readonly JudgedCluster[]): JudgedCluster[][] {
 
 function whyChainUnfinished(plan: Plan, chain: readonly JudgedCluster[]): Gap | undefined {
   const verdicts = chain.map(({ verdict }) => verdict);
-  const { sweepFacts, interrupted } = verdicts.at(-1)!;
-  // A try that has missed is replaced by another.
-  const steps = triedSteps(mergeSteps(verdicts)).filter(
-    ({ outcome }) => outcome !== 'hit-nothing' || triesOf(plan) === undefined,
-  );
+  const { sweepFacts, interrupted, shard } = verdicts.at(-1)!;
+  const steps = triedSteps(mergeSteps(verdicts))
+    // A try that has missed is replaced by another.
+    .filter(({ outcome }) => outcome !== 'hit-nothing' || triesOf(plan) === undefined)
+    // While a job replaces its cluster, others take the steps that it had left.
+    .filter((step) => hasRun(step) || !shard?.elsewhere.includes(step.id));
   const gap = whyUnfinished(steps, sweepFacts, interrupted);
   const cause = sweepFacts?.handover && whyNoFreshCluster(chain);
   return gap && cause ? [gap[0], `${gap[1]}: ${cause}`] : gap;

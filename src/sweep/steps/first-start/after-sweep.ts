@@ -13,7 +13,7 @@ import type { Interpreter } from '../../../run/interpreter/interpreter.ts';
 import type { LiveRun, RunCluster } from '../../../run/live-run-input.ts';
 import type { ResolvedPlan } from '../../../run/plan/resolved-plan.ts';
 import { sweepsCluster } from '../../../run/plan/sweep-settings.ts';
-import { namesFirstStart } from '../../../run/sweeps/first-start-marks.ts';
+import { firstStart, namesFirstStart } from '../../../run/sweeps/first-start-marks.ts';
 import { clusterCatalogue } from '../../cluster/catalogue.ts';
 import { OpenHistory } from '../../open-history.ts';
 import { shareOf } from '../../planner/share.ts';
@@ -57,7 +57,7 @@ async function sweepAndCrash(
     const { loadNs, hasProblem, hasSettled } = history;
     if (loadNs === undefined || !history.isAtEnd || run.signal.aborted) return;
     // They run once, after the sweep's last cluster.
-    if (history.hasHandedOver) return;
+    if (history.hasHandedOver || (await run.job?.take(firstStart)) === false) return;
     const { keepsGoing, timeLimitSeconds = Infinity } = resolved.sweep!;
     await runFirstStartSteps({
       plan,

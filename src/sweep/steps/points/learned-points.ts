@@ -6,7 +6,7 @@ import type { SweepMarks } from '../../../core/model/sweep.ts';
 import type { Cluster } from '../../../core/seams/runtime.ts';
 import type { StepControls } from '../../controls.ts';
 import { selectRunnable } from '../../planner/obstacles.ts';
-import type { Share } from '../../planner/share.ts';
+import type { PointShare } from '../../planner/share.ts';
 import type { SweptSystem } from '../../planner/system.ts';
 import { untriedStep, type StepSpec, type UntriedSteps } from '../../step-spec.ts';
 import type { Step } from '../../step.ts';
@@ -36,7 +36,7 @@ export interface PointKnowledge {
 export class LearnedPoints {
   readonly #cluster: Cluster;
   readonly #controls: StepControls;
-  readonly #share: Share | undefined;
+  readonly #share: PointShare | undefined;
   /** The ids of the steps that crash images cover. */
   readonly #imaged: ReadonlySet<string>;
   readonly #queue: PointQueue;
@@ -51,7 +51,7 @@ export class LearnedPoints {
     cluster: Cluster,
     controls: StepControls,
     imaged: ReadonlySet<string>,
-    share?: Share,
+    share?: PointShare,
     earlier?: PointKnowledge,
   ) {
     this.#cluster = cluster;
