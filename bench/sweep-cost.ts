@@ -3,25 +3,25 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import type { VerdictFile } from '../src/store/verdict-file.ts';
-import { builtDsp } from './built-dsp.ts';
+import { builtDspIn } from './built-dsp.ts';
 import { ProcessTreeMeter } from './process-tree.ts';
 
 const columns = ['wall s', 'CPU s', 'etcd', 'dsp', 'control', 'disks', 'proxy', 'peak MB'] as const;
-type SweepCost = Readonly<Record<(typeof columns)[number], number>>;
+export type SweepCost = Readonly<Record<(typeof columns)[number], number>>;
 
 const printRow = (name: string, ...cells: readonly string[]): void =>
-  console.log(name.padEnd(10) + cells.map((cell) => cell.padStart(9)).join(''));
+  console.log(name.padEnd(18) + cells.map((cell) => cell.padStart(9)).join(''));
 
 export const printHeading = (): void => printRow('', ...columns, 'passed', 'states', 'left');
 
-/** The command's output is saved beside the folder `out`. */
+/** `checkout` must be built. The command's output is saved beside the folder `out`. */
 export async function measureSweep(
   name: string,
-  out: string,
+  { checkout, out }: Readonly<Record<'checkout' | 'out', string>>,
   args: readonly string[],
-): Promise<void> {
+): Promise<SweepCost> {
   const beganMs = performance.now();
-  const command = builtDsp(...args, '--out', out);
+  const command = builtDspIn(checkout, ...args, '--out', out);
   const child = execa(process.execPath, command, { reject: false, all: true });
   using meter = new ProcessTreeMeter(child.pid!);
   const { exitCode, all } = await child;
@@ -42,6 +42,7 @@ export async function measureSweep(
   printRow(name, ...columns.map((column) => cost[column].toFixed(0)), ...coverageOf(out));
   // A sweep that has stopped early would look fast.
   if (exitCode !== 0) throw new Error(`${name} exited with ${exitCode}:\n${all.slice(-3000)}`);
+  return cost;
 }
 
 /** The steps that passed of those that ran, and the crash states that were tried and left. */
