@@ -6,6 +6,8 @@ import { cpuSecondsOfTree } from '../../runtimes/supervisor/group.ts';
 const windowSeconds = 3;
 /** A cluster that waits for a slow failover will not always be so idle. */
 const coresPerClusterMin = 0.4;
+/** Clusters seldom all work at once, so the last one may lack this share of its cores. */
+const shortfallMax = 0.25;
 /** A young cluster has not reached its size. */
 const memoryGrowth = 2;
 
@@ -23,10 +25,12 @@ export interface HostLoad {
   readonly freeBytes: number;
 }
 
-/** Clusters mostly wait, and seldom all work at once. So the last one may get half of its cores. */
+/** All clusters may be waiting for the moment, so those that run count with their average need. */
 export function roomFor(load: HostLoad, clusters: number): number {
-  const spareCores = Math.min(load.idleCores, load.cores - load.usedCores);
-  const byCores = Math.round(spareCores / Math.max(coresPerClusterMin, load.coresPerCluster));
+  const usedCores = Math.max(load.usedCores, clusters * load.coresPerCluster);
+  const spareCores = Math.min(load.idleCores, load.cores - usedCores);
+  const neededCores = Math.max(coresPerClusterMin, load.coresPerCluster);
+  const byCores = Math.floor(spareCores / neededCores + shortfallMax);
   const byMemory = load.freeBytes / Math.max(1, (memoryGrowth * load.usedBytes) / clusters);
   return Math.max(0, Math.min(byCores, Math.floor(byMemory)));
 }
