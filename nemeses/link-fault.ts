@@ -59,6 +59,23 @@ export async function cutLinks(
   return datagramCheck ? withDatagramCheck(report, await datagramCheck) : report;
 }
 
+/** Like `cutLinks`, and then opens all other links, so that no message slips through in between. */
+export async function replaceCuts(
+  cluster: Cluster,
+  wanted: readonly Link[],
+  fault: LinkFault,
+): Promise<FaultReport<FaultEvidence>> {
+  const report = await cutLinks(cluster, wanted, fault);
+  const kept = new Set(wanted.map(linkName));
+  const pairs = hostPairsOf(faultableLinks(cluster)) as readonly Link[];
+  const failures = await attemptAll(
+    pairs.filter((pair) => !kept.has(linkName(pair))),
+    (pair) => cluster.links.heal(pair, ['blackhole', 'disconnect']),
+  );
+  if (failures.length === 0) return report;
+  return { ...report, outcome: 'indeterminate', evidence: { ...report.evidence, failures } };
+}
+
 /** Undoes every cut, whether confirmed or not, and probes the links between live nodes. */
 export async function healCuts(cluster: Cluster): Promise<FaultReport> {
   const { probes, failures } = await healLinks(cluster, ['blackhole', 'disconnect']);

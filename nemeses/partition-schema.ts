@@ -4,7 +4,7 @@ import { clientsHost } from '../src/core/model/ids.ts';
 import type { FaultSchema } from '../src/core/seams/fault-schema.ts';
 import { shapeNames } from './partition-roles.ts';
 import { partitionShapeNames } from './partition-shapes.ts';
-import { orderFields, rankedFields } from './schema/common.ts';
+import { orderFields, rankedFields, switchField } from './schema/common.ts';
 
 export const partitionModes = ['blackhole', 'disconnect'] as const;
 
@@ -28,6 +28,7 @@ export const partitionSchema: FaultSchema = {
         .array(z.array(names.host))
         .describe('the sides; a node of `order` that is in none is alone'),
       mode,
+      replaces: switchField('ends all earlier cuts once this one is in place'),
       ...orderFields(names),
     };
     const byWiring = {

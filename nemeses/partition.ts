@@ -17,7 +17,7 @@ import type {
   NemesisContext,
 } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
-import { cutLinks } from './link-fault.ts';
+import { cutLinks, replaceCuts } from './link-fault.ts';
 import { faultCycle } from './cycle.ts';
 import { findLeader, leaderEvidence } from './leader.ts';
 import { choice, effectiveChoice } from './options.ts';
@@ -52,6 +52,7 @@ interface GroupSplit {
   readonly groups: PartitionGroups;
   /** The nodes that take part: those in no group are isolated. */
   readonly order: readonly NodeId[];
+  readonly replaces?: boolean;
 }
 
 export const partition = {
@@ -85,8 +86,10 @@ export const partition = {
   apply({ value }, cluster, clients?: ClientFaults) {
     const fault = value as PartitionFault | { readonly wiring: Wiring };
     if ('wiring' in fault) return rewire(cluster, fault.wiring);
-    if ('groups' in fault)
-      return cutLinks(cluster, linksBetween(fault.groups, fault.order), { kind: fault.mode });
+    if ('groups' in fault) {
+      const cut = fault.replaces ? replaceCuts : cutLinks;
+      return cut(cluster, linksBetween(fault.groups, fault.order), { kind: fault.mode });
+    }
     const dividesWholeCluster =
       fault.role === undefined && fault.order.length === cluster.nodes.ids.length;
     const presumed = clients?.presumedLeader?.();

@@ -13,7 +13,7 @@ import { readApplications } from './applications/manifest.ts';
 import { defectsTable, passesTable } from './applications/tables.ts';
 import { trackRecord } from './examples/track-record.ts';
 import { shippedPages } from './reference/pages.ts';
-import { stepFamiliesTable } from './tables/sweep-steps.ts';
+import { stepFamiliesTable, stepPartsTable } from './tables/sweep-steps.ts';
 import { callsTable } from './tables/calls.ts';
 import { code, codes, codesOrDash, type Row } from './tables/cells.ts';
 import { earnedTable } from './tables/earned.ts';
@@ -86,6 +86,7 @@ const tables: Readonly<Record<string, (entries: Entries, selected?: string) => r
   faultFields: faultFieldsTable,
   stepFamilies: stepFamiliesTable,
   steps: (_, selected) => stepsTable(selected),
+  stepParts: (_, selected) => stepPartsTable(selected),
   stepConditions: stepConditionsTable,
   pointFaults: pointFaultsTable,
   pointLeads: pointLeadsTable,

@@ -136,6 +136,18 @@ export type {
   ScenarioLoad,
   ScenarioWaits,
 } from './core/seams/scenario.ts';
+export {
+  defineEnding,
+  defineFault,
+  defineSituation,
+} from './config/definitions/define-step-part.ts';
+export type {
+  Cast,
+  EndingDefinition,
+  FaultDefinition,
+  SituationDefinition,
+  StepPart,
+} from './core/seams/step-parts.ts';
 export { replayPlan } from './campaign/regression/replay-plan.ts';
 export type { ReplayOptions } from './campaign/regression/replay-options.ts';
 export type { PlayedPlan } from './campaign/regression/replay-plan.ts';

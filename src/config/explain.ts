@@ -17,6 +17,7 @@ const sections = [
   'workloads',
   'nemeses',
   'scenarios',
+  'stepParts',
   'traffic',
   'explore',
   'effects',

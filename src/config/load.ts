@@ -29,6 +29,7 @@ export interface LoadedConfig {
   readonly workloads: unknown;
   readonly nemeses?: unknown;
   readonly scenarios?: unknown;
+  readonly stepParts?: unknown;
   readonly traffic?: unknown;
   readonly explore?: unknown;
   readonly effects?: unknown;
@@ -126,6 +127,7 @@ async function loadFrom(file: string, name: string, load: Load): Promise<LoadedC
     workloads,
     nemeses,
     scenarios,
+    stepParts,
     traffic,
     explore,
     effects,
@@ -138,8 +140,8 @@ async function loadFrom(file: string, name: string, load: Load): Promise<LoadedC
       "redact: ['iban', 'x-tenant', 'WEBHOOK_PATH']",
     );
   redactor().names.add(redact);
-  const definitions = { systems, workloads, nemeses, scenarios, traffic, explore, effects };
-  return { name, path: file, values: settings, ...definitions, redact };
+  const definitions = { systems, workloads, nemeses, scenarios, stepParts };
+  return { name, path: file, values: settings, ...definitions, traffic, explore, effects, redact };
 }
 
 const addonHint = `this addon was compiled for another Node, and the configuration runs on dsp's ${process.version}: use it from a client program, which runs on yours (docs/start/install.md)`;

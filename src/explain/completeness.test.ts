@@ -17,7 +17,7 @@ import { checkers } from './checkers.ts';
 import { explanationsOf, topics } from './explain.ts';
 import type { Topic } from './explanation.ts';
 import { invariants } from './patterns.ts';
-import { kindOfStep } from './steps/description.ts';
+import { kindOfStep } from './steps/tables.ts';
 import { crashStates, steps } from './steps/explain-step.ts';
 import { gaps } from './steps/gaps.ts';
 

@@ -10,6 +10,7 @@ import { bugs, invariants, patterns } from './patterns.ts';
 import { promises } from './promises.ts';
 import { rules } from './rules.ts';
 import { nemeses, systems, workloads } from './run-parts.ts';
+import { stepParts } from './steps/composed.ts';
 import { crashStates, steps, stepsLike } from './steps/explain-step.ts';
 import { gaps } from './steps/gaps.ts';
 import { verdicts } from './verdicts.ts';
@@ -17,6 +18,7 @@ import { verdicts } from './verdicts.ts';
 /** The meanings of one name are printed in this order. */
 export const topics: readonly Topic[] = [
   steps,
+  stepParts,
   findings,
   promises,
   invariants,

@@ -8,6 +8,7 @@ import type { Capability, ClusterSpec } from '../core/seams/runtime.ts';
 import type { ClusterOptions } from './cluster-options.ts';
 import { modeOfRun } from './modes/registry.ts';
 import type { ResolvedPlan } from './plan/resolved-plan.ts';
+import { hasUserScripts } from './plan/sweep-settings.ts';
 import { readsLinks } from './plan/wire-options.ts';
 
 /** `calm` has the bounds that the system declares for times without a fault. */
@@ -35,7 +36,7 @@ export function clusterSpecOf(
     requiredFaults: planning.requiredNemeses(resolved),
     mayStopAtLines: planning.mayStopAtLines?.(plan, resolved),
     sharesMonotonicClock: resolved.sweep
-      ? Boolean(resolved.sweep.scenarios?.length)
+      ? hasUserScripts(resolved.sweep)
       : plan.nemeses.some((family) => family === 'clock' || family === 'failpoint'),
     readsLinks: readsLinks(plan, resolved),
     mayForwardLinks: planning.mayForwardLinks?.(plan, resolved),

@@ -17,7 +17,7 @@ import {
   type SweptSystem,
 } from './planner/system.ts';
 import { familiesOf, impossible, type Obstacle, type StepSpec } from './step-spec.ts';
-import type { Step, StepDefinition } from './step.ts';
+import type { Step, StepDefinition, StepManual } from './step.ts';
 
 /** Where one step of a definition hits. */
 export interface StepAim<Target extends string = string> {
@@ -41,6 +41,8 @@ type StepTraits = Partial<
 export interface RoleStep<Target extends string = string> extends StepTraits {
   /** A step's id is `NAME:TARGET`, with the role between them if the system has roles. */
   readonly name: string;
+  /** A step with one target needs no `ids`. */
+  readonly manual: Omit<StepManual, 'ids'> & Partial<StepManual>;
   /** One, or several with the harshest first. `leader` needs nodes that name one. */
   readonly target: Target | ((role: RoleNodes) => readonly Target[]);
   /** Its table in the results, and by default its family. */
@@ -64,11 +66,12 @@ export interface RoleStep<Target extends string = string> extends StepTraits {
 export function defineStep<const Target extends string>(
   definition: RoleStep<Target>,
 ): StepDefinition {
-  const { name, group, family = group, faults, optionalFaults = [], target } = definition;
+  const { name, group, family = group, faults, optionalFaults = [], target, manual } = definition;
   const targetsOf = typeof target === 'function' ? target : () => [target];
   return {
     name,
     family,
+    manuals: [{ ids: [typeof target === 'string' ? `${name}:${target}` : name], ...manual }],
     nemeses: [...new Set([...familiesOf(faults), ...optionalFaults])],
     steps(system) {
       const ofRoles = targetRolesOf(system)
@@ -80,7 +83,7 @@ export function defineStep<const Target extends string>(
 }
 
 export function stepOfRole<Target extends string>(
-  definition: RoleStep<Target>,
+  definition: Omit<RoleStep<Target>, 'manual'>,
   system: SweptSystem,
   role: RoleNodes,
   target: Target,

@@ -19,6 +19,7 @@ import { JobSteps } from './job-steps.ts';
 import { memoryOf } from './memory.ts';
 import { Outlook, workImpliedBy } from './outlook.ts';
 import { requireCondition } from './perform.ts';
+import { selectSteps } from './planner/obstacles.ts';
 import { plannedSteps } from './planner/plan-steps.ts';
 import { promisesAtRisk } from './planner/promises-at-risk.ts';
 import { shareOf } from './planner/share.ts';
@@ -82,7 +83,9 @@ export class SweepRunner {
       if (this.#left.length === 0) await shared!.fillWithClosing(this.#left);
       const step = this.#left.shift();
       if (step === undefined) continue;
-      if (step.expand) this.#extend(await step.expand(this.#controls.environment));
+      const obstacle = this.#isNamed(step) ? undefined : step.lateObstacle?.(this.#controls);
+      if (obstacle) this.#extend(selectSteps([step], () => obstacle));
+      else if (step.expand) this.#extend(await step.expand(this.#controls.environment));
       else await this.#runStep(step);
       state.turn?.endStep(step.name.id);
     }
@@ -177,9 +180,13 @@ export class SweepRunner {
     }
   }
 
-  #attemptsOf({ name, retriesItself }: Step): number {
-    if (this.#run.resolved.sweep!.only?.includes(name.id)) return attemptsMax.named;
-    return retriesItself ? 1 : attemptsMax.planned;
+  #attemptsOf(step: Step): number {
+    if (this.#isNamed(step)) return attemptsMax.named;
+    return step.retriesItself ? 1 : attemptsMax.planned;
+  }
+
+  #isNamed({ name }: Step): boolean {
+    return this.#run.resolved.sweep!.only?.includes(name.id) === true;
   }
 
   #mayReachNextTime(): boolean {

@@ -33,6 +33,8 @@ export interface StepSpec {
   readonly role?: RoleNodes | undefined;
   /** A sweep runs one step of each family before any second one. */
   readonly family: string;
+  /** It is in the first round, even if it is not the first of its family. */
+  readonly isEssential?: boolean | undefined;
   /** It runs only if all of these are possible, and none is skipped. */
   readonly faults: readonly BasicFault[];
   /** Further nemeses, which it uses where they are allowed. It can inject no other. */

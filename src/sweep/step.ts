@@ -2,11 +2,13 @@
 import type { StepControls } from './controls.ts';
 import type { StepEnvironment } from './environment.ts';
 import type { SweptSystem } from './planner/system.ts';
-import type { StepSpec, UntriedSteps } from './step-spec.ts';
+import type { Obstacle, StepSpec, UntriedSteps } from './step-spec.ts';
 
 export interface Step extends StepSpec {
   /** Injects its faults, observes its condition and heals. A wait in vain throws `Unreached`. */
   run(controls: StepControls): Promise<void>;
+  /** Why it is left out after all, for what earlier steps have shown. */
+  readonly lateObstacle?: ((controls: StepControls) => Obstacle | undefined) | undefined;
   /** Present if it stands for steps that are known only when its turn has come. */
   readonly expand?: ((environment: StepEnvironment) => Promise<SelectedSteps>) | undefined;
 }
@@ -16,8 +18,29 @@ export interface SelectedSteps {
   readonly notTried: UntriedSteps;
 }
 
+/** What `dsp explain` and the reference say about a kind of step, in Markdown. */
+export interface StepManual {
+  /** Its table in the manual [plain]. */
+  readonly table?: 'elections' | 'patterns' | 'membership' | 'services' | 'holders' | 'events';
+  /**
+   * One id for each kind of step that it describes. A part in capitals stands for a name from the
+   * user's system, and `what` may refer to it. A part in small letters is one of several targets.
+   */
+  readonly ids: readonly string[];
+  readonly what: string;
+  /** A bug that it finds. */
+  readonly finds?: string;
+  /** What dsp must observe, besides an accepted write, for the step to count. */
+  readonly condition?: string;
+  /** The declared patterns that bring it. */
+  readonly patterns?: readonly string[];
+  /** Replaces the page of its table. */
+  readonly page?: string;
+}
+
 export interface StepDefinition {
   readonly name: string;
+  readonly manuals: readonly StepManual[];
   readonly family: string;
   /** The built-in nemeses of its steps. The cluster is started with what these need. */
   readonly nemeses: readonly string[];

@@ -10,6 +10,8 @@ const outageSecondsMin = 2;
 const electionMargin = 1.5;
 /** Failovers up to this long cost no repetitions. It is far above what a busy host adds. */
 const quickFailoverSeconds = 10;
+/** A few split votes in a row must not count as an outlier. */
+const outlier = { factor: 5, samplesMin: 3 };
 
 export interface StepRecovery {
   readonly seconds: number;
@@ -70,6 +72,14 @@ export class Timings {
 
   noteFailover({ name }: RoleNodes, failover: Failover): void {
     this.#update(name, { failovers: [...this.#of(name).failovers, failover] });
+  }
+
+  /** The slowest of the role's similar failovers, if this one took many times longer. */
+  usualIfFarShorter({ name }: RoleNodes, { seconds, isSilent }: Failover): number | undefined {
+    const similar = this.#of(name).failovers.filter((each) => each.isSilent === isSilent);
+    const usual = Math.max(...similar.map((each) => each.seconds));
+    const isOutlier = seconds > Math.max(outlier.factor * usual, quickFailoverSeconds);
+    return similar.length >= outlier.samplesMin && isOutlier ? usual : undefined;
   }
 
   noteNoFailover({ name }: RoleNodes): void {

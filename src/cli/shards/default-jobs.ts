@@ -8,7 +8,7 @@ import { shardOf } from '../../core/model/shard.ts';
 import { topologyOf } from '../../core/model/topology.ts';
 import { calmBoundsOf } from '../../run/phases/calm-cluster.ts';
 import type { ResolvedPlan } from '../../run/plan/resolved-plan.ts';
-import { sweepsCluster } from '../../run/plan/sweep-settings.ts';
+import { hasUserScripts, sweepsCluster } from '../../run/plan/sweep-settings.ts';
 import { noNetworks } from '../../runtimes/network/namespaces/available.ts';
 
 const clustersPerCore = 2;
@@ -46,7 +46,7 @@ export function whyOneCluster(
 ): string | undefined {
   if (hasExternalRoles(system) || system.outside?.length)
     return 'the nodes use services that dsp does not start';
-  if (nemeses.some(({ custom }) => custom) || sweep!.scenarios?.length)
+  if (nemeses.some(({ custom }) => custom) || hasUserScripts(sweep!))
     return 'custom faults and scenarios might affect a second one';
   const hasBounds =
     Object.keys(calmBoundsOf(plan, system, false)).length > 0 ||

@@ -10,6 +10,7 @@ import type { TrafficComparison, TrafficDefinition } from './define-traffic.ts';
 import type { WorkloadDefinition } from './define-workload.ts';
 import type { EffectIntents } from '../../core/model/intent.ts';
 import type { ScenarioDefinition } from '../../core/seams/scenario.ts';
+import type { StepPart } from '../../core/seams/step-parts.ts';
 
 /** Every setting is optional. User-defined systems, workloads and nemeses are listed by name. */
 export interface Config extends SettingsInput {
@@ -23,6 +24,8 @@ export interface Config extends SettingsInput {
   readonly nemeses?: Readonly<Record<string, NemesisDefinition | OneShotDefinition>>;
   /** Further steps of a cluster's sweep. `--scenario NAME` runs one alone. */
   readonly scenarios?: readonly ScenarioDefinition[];
+  /** Further situations, faults and endings, which a cluster's sweep combines with dsp's own. */
+  readonly stepParts?: readonly StepPart[];
   /** The requests that `dsp explore` tests, unless `--workload` selects actions. */
   readonly traffic?: string | TrafficDefinition;
   /** How `dsp explore` compares the results of recorded traffic [like the workload]. */

@@ -11,6 +11,8 @@ export interface PromiseResult {
   readonly status: (typeof promiseStatuses)[number];
   /** The steps in which it was broken, or else those in which it held. */
   readonly steps: readonly string[];
+  /** The situations of the composed steps in which it held. */
+  readonly situations?: readonly string[];
   /** Why it was not tested. */
   readonly why?: string;
   /** For a broken promise that was not declared: a declaration that asks for less. */
@@ -25,11 +27,14 @@ const originRemarks: Partial<Record<PromiseOrigin, string>> = {
 export const promiseLabel = ({ text, origin }: PromiseResult): string =>
   text + (originRemarks[origin] ?? '');
 
-/** `held in 12 steps` */
-export function promiseOutcome({ status, steps, why }: PromiseResult): string {
+const countOf = ({ length }: readonly string[], noun: string): string =>
+  `${length} ${noun}${length === 1 ? '' : 's'}`;
+
+/** `held in 12 steps, with 3 situations` */
+export function promiseOutcome({ status, steps, situations, why }: PromiseResult): string {
   switch (status) {
     case 'held':
-      return `held in ${steps.length} ${steps.length === 1 ? 'step' : 'steps'}`;
+      return `held in ${countOf(steps, 'step')}${situations ? `, with ${countOf(situations, 'situation')}` : ''}`;
     case 'broken':
       if (steps.length === 0) return 'broken';
       return `broken in ${steps[0]}${steps.length > 1 ? ` and ${steps.length - 1} more` : ''}`;

@@ -61,8 +61,16 @@ interface Omission extends SweepStep {
   readonly cause?: OmissionCause;
 }
 
-/** The promises that a step's script sees broken itself. */
-export const breachTypes = ['leader-not-replaced', 'replica-stuck', 'blocked-by-disk'] as const;
+/** What a sweep sees for itself of a role that does not make progress, or return to normal. */
+export const breachTypes = [
+  'leader-not-replaced',
+  'replica-stuck',
+  'blocked-by-disk',
+  'snapshot-loop',
+  'election-loop',
+  'repeating-event',
+  'slow-failover',
+] as const;
 export type BreachType = (typeof breachTypes)[number];
 
 export const leftoverTypes = [
@@ -220,6 +228,9 @@ export interface SweepMarks {
 
 /** The name of the steps that record crash images. */
 export const crashImages = 'crash-images';
+
+/** The group of the steps that are composed of a situation, a fault and an ending. */
+export const composedGroup = 'composed steps';
 
 /** The first step of a sweep. It has no fault, and shows which links carry traffic. */
 export const calmStep: SweepStep = { id: 'calm', fault: 'calm', target: '' };

@@ -15,7 +15,9 @@ export const catchUp: PromiseDefinition<boolean> = {
   samples: [true],
   disclaimer: false,
 
-  isBrokenBy: ({ finding }) => finding.type === 'replica-stuck',
+  hardestCases: (isPromised) => (isPromised ? [['long-tail+pause+victim-leads']] : []),
+
+  isBrokenBy: ({ finding }) => ['replica-stuck', 'snapshot-loop'].includes(finding.type),
   isDoubtedBy: stopsProgress,
   weakerFor: () => false,
 };

@@ -38,6 +38,11 @@ export interface PromiseDefinition<Value> extends PromiseSentences {
   readonly isOnlyForSweeps?: true;
   /** Absent if a step's script records that it has tested the promise. */
   isTestedBy?(step: TestingStep, value: Value): boolean;
+  /**
+   * The composed steps that are likeliest to break it, for the first round. Of each list, the
+   * first that can run is taken.
+   */
+  hardestCases?(value: Value): readonly (readonly string[])[];
 
   isBrokenBy(violation: Violation, value: Value): boolean;
   /** Whether a violation that breaks another promise, or none, may break this one too. */

@@ -52,6 +52,10 @@ export const durability: PromiseDefinition<Durability> = {
       ({ family, target }) =>
         value === `minority-${family}` || (value === family && target === 'all'),
     ),
+  hardestCases: () => [
+    ['only-copy+power-loss+peer-away', 'only-copy+kill+peer-away'],
+    ['just-installed+power-loss+quiet-restart', 'just-installed+kill+quiet-restart'],
+  ],
 
   // A node that cannot start again serves none of its writes.
   isBrokenBy: ({ isLoss, families, exit }) =>

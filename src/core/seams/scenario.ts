@@ -42,6 +42,8 @@ export type NodeNames = string | readonly string[];
 export interface ScenarioCluster {
   /** The nodes of the scenario's role. */
   readonly nodes: readonly string[];
+  /** The names of the events that `until.event` can wait for. */
+  readonly events: readonly string[];
   /** Waits until the nodes name a leader. */
   leader(role?: string): Promise<string>;
   /** A running node that does not lead, drawn from the seed. */
@@ -60,6 +62,15 @@ export interface ScenarioCluster {
   /** Delays every sync by this long [150]. */
   slowDisk(nodes: NodeNames, syncMs?: number): Promise<void>;
   shiftClock(nodes: NodeNames, offsetMs: number): Promise<void>;
+  /** Cuts a follower off until it needs a snapshot, and resolves with it. It stays cut off. */
+  lagFollower(): Promise<string>;
+  /**
+   * Holds the load, and sends the node this many writes without waiting for their responses [those
+   * of four snapshot intervals, or 100]. Resolves with how many got none.
+   */
+  burst(node: string, count?: number): Promise<number>;
+  /** Repeats a one-shot action until the next `heal`, at this node if it can choose one. */
+  repeat(action: string, node: string): Promise<void>;
   /** Has the node elected, without restarting any. No fault may be active. */
   makeLeader(node: string): Promise<void>;
   /**
@@ -73,6 +84,8 @@ export interface ScenarioCluster {
   ): Promise<void>;
   /** Ends the faults of one nemesis, or of all. Healing a crash starts every dead node. */
   heal(nemesis?: string): Promise<void>;
+  /** Ends all other faults. It does not wait for restarted nodes, which may lack their peers. */
+  healExcept(nemesis: string): Promise<void>;
 }
 
 interface IsolateOptions {
@@ -80,6 +93,8 @@ interface IsolateOptions {
   readonly from?: NodeNames;
   /** A `blackhole` keeps connections open, and delivers their data late [disconnect]. */
   readonly mode?: 'blackhole' | 'disconnect';
+  /** Ends all earlier cuts once this one is in place [false]. */
+  readonly replaces?: boolean;
 }
 
 export interface CrashOptions extends WaitOptions {
@@ -95,11 +110,13 @@ export interface PowerLossOptions extends CrashOptions {
 }
 
 export interface WaitOptions {
-  /** After this long, the scenario counts as not tested [30]. */
+  /** After this long, the scenario counts as not tested [30, or longer than four failovers]. */
   readonly secondsMax?: number;
 }
 
 export interface PlacedWaitOptions extends WaitOptions {
+  /** The script goes on after a timeout [false]. */
+  readonly optional?: boolean;
   /** Counts only what happens at these nodes [all]. */
   readonly at?: NodeNames;
   readonly notAt?: NodeNames;
@@ -115,6 +132,10 @@ export interface ScenarioWaits {
   event(name: string, options?: PlacedWaitOptions & { readonly count?: number }): Promise<void>;
   /** Resolves with the leader that the nodes name instead of `old`. */
   newLeader(old: string, options?: WaitOptions): Promise<string>;
+  /** The nodes show another leader or other members, or have had the time for a failover. */
+  reaction(): Promise<void>;
+  /** All nodes respond and agree on a leader, if they have one. A held load stays held. */
+  settled(options?: WaitOptions): Promise<void>;
   /** The nodes agree and all clients work. No fault may be active. */
   recovered(): Promise<void>;
   /** Polls your own test. The description says what did not happen. */

@@ -119,6 +119,8 @@ export const nameFindings: FindingGroup = {
   },
 };
 
+const backToNormal = 'docs/reference/sweep-steps.md#back-to-normal';
+
 export const clusterFindings: FindingGroup = {
   source: "a cluster's sweep",
   effect: 'liveness',
@@ -131,6 +133,26 @@ export const clusterFindings: FindingGroup = {
     },
     'replica-stuck':
       'A replica was behind after a step and did not move on, which breaks the promise `catchUp`',
+    'snapshot-loop': {
+      what: 'A healed replica went on installing one snapshot after another, which breaks the promise `catchUp`',
+      next: "Read the replica's log in `dsp open`, and look for the reason why it rejects the entries that follow a snapshot.",
+      page: backToNormal,
+    },
+    'election-loop': {
+      what: 'A healed cluster went on electing one leader after another',
+      next: 'Read the logs of the nodes in `dsp open`, and look for the node that begins each election.',
+      page: backToNormal,
+    },
+    'repeating-event': {
+      what: 'A healed node went on logging a declared event far more often than in the `calm` step',
+      effect: 'warning',
+      page: backToNormal,
+    },
+    'slow-failover': {
+      what: "A failover took over 10 s, and over five times as long as the system's earlier ones",
+      effect: 'warning',
+      page: backToNormal,
+    },
     'blocked-by-disk': {
       what: "No write succeeded while one node's disk hung, although the system promises to survive `'hung-disk'`",
       next: 'Look for a leader that keeps its role while its disk hangs.',

@@ -2,16 +2,17 @@
  * Finds the descriptions of a step by its id. No configuration is loaded, so a part of the id that
  * is not a known target is taken for a name from the user's system, such as a role.
  */
+import type { StepManual } from '../../sweep/step.ts';
 import { type Explanation, optionalFact, type Topic } from '../explanation.ts';
+import { explainComposed } from './composed.ts';
 import { definitionFacts } from './definitions.ts';
-import { kindOfStep, type StepDescription } from './description.ts';
 import { outcomeFacts } from './outcomes.ts';
 import { describeState, explainPoint, pointFaults, stateDescriptions } from './points.ts';
-import { stepTables } from './tables.ts';
+import { kindOfStep, stepTables } from './tables.ts';
 import { describeTarget, targetNamesOf } from './targets.ts';
 
 /** One of a description's ids, split at its colons. */
-interface Form extends StepDescription {
+interface Form extends StepManual {
   readonly parts: readonly string[];
   readonly page: string;
   readonly isOfService: boolean;
@@ -32,7 +33,9 @@ export const steps: Topic = {
   ],
   explain(id) {
     const point = explainPoint(id);
-    return point ? [point] : formsOf(id).map((form) => explanationOf(id, form));
+    if (point) return [point];
+    const described = formsOf(id).map((form) => explanationOf(id, form));
+    return described.length > 0 ? described : [explainComposed(id) ?? []].flat();
   },
 };
 

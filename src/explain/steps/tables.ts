@@ -1,15 +1,44 @@
-/** The descriptions of all steps but those at points, by the name of their table. */
-import { plainSteps } from './cluster-steps.ts';
-import { eventSteps, holderSteps } from './rule-steps.ts';
-import { electionSteps, membershipSteps, patternSteps } from './scenario-steps.ts';
-import { serviceSteps } from './service-steps.ts';
+/** The descriptions of all steps but those at points, by the name of their table in the manual. */
+import { serviceCatalogue } from '../../services/sweep/catalogue.ts';
+import { clusterCatalogue } from '../../sweep/cluster/catalogue.ts';
+import type { StepManual } from '../../sweep/step.ts';
+
+interface StepTable {
+  readonly page: string;
+  readonly steps: readonly StepManual[];
+}
+
+/** The runner performs these two itself, so no definition describes them. */
+const calm: StepManual = {
+  ids: ['calm'],
+  what: 'Clients work without any fault, and dsp learns how the system normally behaves',
+};
+const firstStart: StepManual = {
+  ids: ['first-start'],
+  what: 'A node of a new cluster crashes at a point of [its first start](docs/reference/disks.md#the-first-start), and must still come up',
+  page: 'docs/reference/disks.md#the-first-start',
+};
+
+const ofDefinitions = [...clusterCatalogue.definitions, ...serviceCatalogue.definitions].flatMap(
+  ({ manuals }) => manuals,
+);
+/** Definitions may share a description, and the catalogues share definitions. */
+const manuals = new Map([calm, ...ofDefinitions, firstStart].map((each) => [each.ids[0], each]));
+
+const tableAt = (page: string, name?: StepManual['table']): StepTable => ({
+  page,
+  steps: [...manuals.values()].filter(({ table }) => table === name),
+});
 
 export const stepTables = {
-  plain: plainSteps,
-  elections: electionSteps,
-  patterns: patternSteps,
-  membership: membershipSteps,
-  services: serviceSteps,
-  holders: holderSteps,
-  events: eventSteps,
+  plain: tableAt('docs/reference/sweep-steps.md#steps'),
+  elections: tableAt('docs/reference/sweep-steps.md#election-scenarios', 'elections'),
+  patterns: tableAt('docs/reference/sweep-steps.md#steps-from-patterns', 'patterns'),
+  membership: tableAt('docs/reference/sweep-steps.md#changes-of-members', 'membership'),
+  services: tableAt('docs/guides/sweep.md#steps', 'services'),
+  holders: tableAt('docs/guides/rules.md#steps-for-a-lock', 'holders'),
+  events: tableAt('docs/guides/rules.md#the-steps', 'events'),
 };
+
+/** `kill` of `kill:db:leader`: the name of the step's definition. */
+export const kindOfStep = (id: string): string => id.split(':', 1)[0]!;

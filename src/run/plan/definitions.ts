@@ -17,8 +17,10 @@ import { maelstromWorkloads } from '../../../workloads/maelstrom/registry.ts';
 import { customNemesis } from '../external/custom-nemesis.ts';
 import { suggestProcesses } from '../simulated-start.ts';
 import { loadScenario, scenariosIn } from '../../config/definitions/scenarios.ts';
+import { stepPartsIn } from '../../config/definitions/step-parts.ts';
 import { scenarioFileOf } from '../../core/model/scenarios.ts';
 import type { ScenarioDefinition } from '../../core/seams/scenario.ts';
+import type { StepPart } from '../../core/seams/step-parts.ts';
 
 export interface Definitions {
   readonly systems: Readonly<Record<string, System>>;
@@ -27,6 +29,7 @@ export interface Definitions {
   readonly nemeses?: Readonly<Record<string, Nemesis>>;
   /** Those of the configuration by their names, and that of `--scenario FILE` by its path. */
   readonly scenarios?: ReadonlyMap<string, ScenarioDefinition> | undefined;
+  readonly stepParts?: readonly StepPart[] | undefined;
   /** Present if there is a configuration file. */
   readonly traffic?: ConfiguredTraffic;
   /** The path of the configuration file, if there is one. */
@@ -62,6 +65,7 @@ export const definitionsWith = (
         },
         nemeses: customNemesesIn(file),
         scenarios: scenariosIn(file),
+        stepParts: stepPartsIn(file),
         traffic: configuredTrafficIn(file),
         file: file.path,
         redact: file.redact,
@@ -157,7 +161,8 @@ export async function definitionsIn(
   try {
     const loaded = await loadConfig(file, '.', (path) => simulated.load(path));
     // A script directs the simulation from outside.
-    return { ...definitionsWith(loaded, simulated.surroundings), scenarios: definitions.scenarios };
+    const { scenarios, stepParts } = definitions;
+    return { ...definitionsWith(loaded, simulated.surroundings), scenarios, stepParts };
   } catch (error) {
     suggestProcesses(error);
     throw error;

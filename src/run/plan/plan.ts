@@ -149,7 +149,11 @@ export function resolvePlan(plan: PlanNames, definitions: Definitions): Resolved
   const workload = traffic?.workload ?? lookUp('--workload', plan.workload, definitions.workloads);
   const runtime = runtimeOf(plan);
   if (isSweep(plan.nemeses, definitions)) {
-    const settings = { ...sweepSettingsOf(plan), ...scenarioSettingsOf(plan, definitions) };
+    const settings = {
+      ...sweepSettingsOf(plan),
+      ...scenarioSettingsOf(plan, definitions),
+      stepParts: definitions.stepParts,
+    };
     const sweep = withinPromises(settings, system.declared, () =>
       workload.checks(workloadOptionsOf(system, plan.options ?? {})),
     );

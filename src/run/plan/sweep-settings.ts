@@ -24,6 +24,7 @@ import {
 } from '../../core/model/sweep.ts';
 import { unknownStep } from '../../core/model/unknown-role.ts';
 import type { ScenarioDefinition } from '../../core/seams/scenario.ts';
+import type { StepPart } from '../../core/seams/step-parts.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { briefHint } from '../../core/text/nearest.ts';
 import type { Definitions } from './definitions.ts';
@@ -41,6 +42,8 @@ export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
   readonly survives?: readonly string[] | undefined;
   /** The user's scenarios for this system. */
   readonly scenarios?: readonly ScenarioDefinition[];
+  /** The user's parts of composed steps. */
+  readonly stepParts?: readonly StepPart[] | undefined;
   /** `--scenario` has selected one of them as the only step. */
   readonly isOneScenario?: true;
   /** Whether to continue after a violation. */
@@ -69,6 +72,9 @@ export const skippedByOption = `${sweepSkip} leaves it out`;
 /** A workload of actions gets the steps for a service, unless it runs under a scenario. */
 export const sweepsCluster = (workload: Workload, sweep?: SweepSettings): boolean =>
   workload.openRun === undefined || sweep?.isOneScenario === true;
+
+export const hasUserScripts = ({ scenarios = [], stepParts = [] }: SweepSettings): boolean =>
+  scenarios.length + stepParts.length > 0;
 
 /** Implied by `--known`: a known violation must not hide the steps after it. */
 export const pastKnownFailures = { [sweepKeepGoing]: 'true' };

@@ -6,6 +6,7 @@ import { statusOf } from '../../core/findings/sweep-account.ts';
 import type { StepResult } from '../../core/findings/sweep-table.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { composedGroup } from '../../core/model/sweep.ts';
 import { whyUndecided } from '../../core/promises/checks.ts';
 import type { PlacedViolation } from '../../core/promises/definition.ts';
 import {
@@ -66,11 +67,18 @@ function promiseAccount(
       whyUnjudged(promise, checks) ??
       (passed.length > 0 ? undefined : (promise.definition.untested ?? noStepPassed));
     if (why !== undefined) return { ...base, status: 'not-tested', why };
-    return { ...base, status: 'held', steps: [...new Set(passed.map(({ id }) => id))] };
+    const steps = [...new Set(passed.map(({ id }) => id))];
+    return { ...base, status: 'held', steps, ...situationsIn(passed) };
   };
   return promisesIn(values)
     .map(resultOf)
     .filter(({ status }) => rows !== undefined || status === 'broken');
+}
+
+function situationsIn(rows: readonly StepResult[]): Pick<PromiseResult, 'situations'> {
+  const composed = rows.filter(({ group }) => group === composedGroup);
+  const situations = [...new Set(composed.map(({ id }) => id.split('+', 1)[0]!))];
+  return situations.length === 0 ? {} : { situations };
 }
 
 const noStepPassed = 'no step that tests it passed';

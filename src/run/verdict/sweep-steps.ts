@@ -104,10 +104,21 @@ export function stepResults(
     actionMarks(marks, 'workload-error').length > 0;
   const outcome: StepResult['outcome'] = hasStopped ? 'not-run' : 'cut-off';
   const ceded = cededIn(marks);
+  const omissions = planned.map((mark) =>
+    (mark.notTried ?? []).map((step) => notTriedResult(plan, step)),
+  );
+  // A planned step may be left out after all when its turn has come.
+  const isLeftOut = (id: string, plannedAt: number): boolean =>
+    omissions.slice(plannedAt + 1).some((rows) => rows.some(({ steps }) => steps?.includes(id)));
   // The mark comes from a file, so `flatMap` and `stepIn` tolerate values of another shape.
   const skipped = planned
-    .flatMap(({ steps }) => steps ?? [])
-    .map((step) => Object.assign(stepIn(step), { outcome }))
+    .flatMap(({ steps }, at) =>
+      [steps ?? []]
+        .flat()
+        .map(stepIn)
+        .filter(({ id }) => !isLeftOut(id, at)),
+    )
+    .map((step) => Object.assign(step, { outcome }))
     .filter(({ id }) => !ceded.includes(id) && !ran.some((step) => step.id === id));
 
   // Give each step the command that repeats it alone.
@@ -118,9 +129,6 @@ export function stepResults(
       step.after === undefined ? step.id : `${step.after},${step.id}`,
     ),
   });
-  const notTried = planned
-    .flatMap((each) => each.notTried ?? [])
-    .map((step) => notTriedResult(plan, step));
   // The earlier steps of a branch belong to the cluster that has recorded its image.
   const branchOf = recordingOfBranch(plan);
   if (branchOf !== undefined && ran.length > 0) {
@@ -131,7 +139,7 @@ export function stepResults(
     ...ran.concat(skipped).map((row) => withCommand(unlessImagesUntried(row, marks))),
     ...imageResults(plan, marks),
     ...firstStartResults(plan, marks, findings),
-    ...notTried,
+    ...omissions.flat(),
   ].map((row) => withStatus(withJudgedPromises(row, plan)));
   const distinct = repeatsSteps(plan) ? withCountedTries(rows) : rows;
   return withTryCommands(distinct, findings, { plan, marks, spans });

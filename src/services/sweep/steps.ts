@@ -57,6 +57,14 @@ function roleTraits(
 
 export const roleRestarts: StepDefinition = {
   name: 'restart',
+  manuals: [
+    {
+      table: 'services',
+      ids: ['restart:ROLE'],
+      what: 'The instances of ROLE are restarted gracefully, one at a time',
+      page: 'docs/reference/faults.md#a-deployment',
+    },
+  ],
   family: 'restarts',
   nemeses: ['restart'],
   steps: (system) =>
@@ -79,6 +87,13 @@ export const roleRestarts: StepDefinition = {
 
 export const roleKills: StepDefinition = {
   name: 'kill',
+  manuals: [
+    {
+      table: 'services',
+      ids: ['kill:ROLE'],
+      what: 'All instances of ROLE get SIGKILL, or its leader does if they elect one',
+    },
+  ],
   family: 'kills',
   nemeses: ['kill'],
   steps: (system) => interleaved(rolesOf(system).map((role) => killsOf(role, system))),
@@ -110,6 +125,9 @@ function killsOf(role: RoleNodes, system: SweptSystem): Step[] {
  */
 export const rolePauses: StepDefinition = {
   name: 'pause',
+  manuals: [
+    { table: 'services', ids: ['pause:ROLE'], what: 'One instance of ROLE freezes for 6 s' },
+  ],
   family: 'pauses',
   nemeses: ['pause'],
   steps: (system) =>
@@ -129,6 +147,13 @@ export const rolePauses: StepDefinition = {
 /** A replica gets nothing from its primary for longer than a short wait or retry would cover. */
 export const replicaLags: StepDefinition = {
   name: 'lag',
+  manuals: [
+    {
+      table: 'services',
+      ids: ['lag:REPLICA'],
+      what: 'The [replica](docs/guides/databases.md#replicas) REPLICA applies no change of its primary for 3 s',
+    },
+  ],
   family: 'lagging replicas',
   nemeses: ['replica-lag'],
   steps(system) {
@@ -148,6 +173,14 @@ export const replicaLags: StepDefinition = {
 
 export const expiredLeases = defineLinkStep({
   name: 'lease',
+  manuals: [
+    {
+      table: 'services',
+      ids: ['lease:CALLER:CALLEE'],
+      what: 'CALLER owns a Redis lock in CALLEE, and stalls until it expires and another request takes it. If the lock lasts over 15 s, the step runs only if you name it',
+      page: 'docs/reference/faults.md#expired-leases',
+    },
+  ],
   family: 'leases',
   nemesis: 'expired-lease',
   links: (system) => nodeLinksOf(system).filter(({ leases = [] }) => leases.length > 0),
@@ -165,6 +198,14 @@ export const expiredLeases = defineLinkStep({
 
 export const errorReplies = defineLinkStep({
   name: 'error-reply',
+  manuals: [
+    {
+      table: 'services',
+      ids: ['error-reply:CALLER:CALLEE'],
+      what: 'CALLER gets [errors](docs/reference/faults.md#injected-errors) from CALLEE, such as a deadlock or HTTP 503',
+      page: 'docs/reference/faults.md#injected-errors',
+    },
+  ],
   family: 'errors',
   nemesis: 'error-reply',
   links: internalLinksOf,
@@ -186,6 +227,13 @@ function whyNoErrors({ protocol, writes }: UsedLink): string | undefined {
 
 export const resets = defineLinkStep({
   name: 'reset',
+  manuals: [
+    {
+      table: 'services',
+      ids: ['reset:CALLER:CALLEE'],
+      what: 'Connections from CALLER to CALLEE break in the middle of a message',
+    },
+  ],
   family: 'broken links',
   nemesis: 'flaky-link',
   links: internalLinksOf,
@@ -195,6 +243,13 @@ export const resets = defineLinkStep({
 /** Makes clients send idempotent actions twice: at once, to another instance, or afterwards. */
 export const duplicates: StepDefinition = {
   name: 'duplicate',
+  manuals: [
+    {
+      table: 'services',
+      ids: ['duplicate'],
+      what: 'Clients send [`idempotent` actions](docs/guides/actions.md#sending-an-action-twice) twice',
+    },
+  ],
   family: 'duplicates',
   nemeses: ['duplicate-request'],
   steps({ resolved }) {
@@ -232,6 +287,13 @@ export const giveUp: TimedFault = {
 /** It slows the internal links that allow it, or else those of the clients. */
 export const impatientClients: StepDefinition = {
   name: 'give-up',
+  manuals: [
+    {
+      table: 'services',
+      ids: ['give-up'],
+      what: 'Dependencies are slow, and clients hang up after 200 ms',
+    },
+  ],
   family: 'impatient clients',
   nemeses: [giveUp.family],
   steps(system) {

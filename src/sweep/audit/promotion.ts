@@ -27,14 +27,15 @@ export function mayPromote(environment: StepEnvironment, role: RoleNodes): boole
   );
 }
 
-/** The caller waits for recovery, and then finds out who leads. */
+/** False if it timed out. The caller waits for recovery, and then finds out who leads. */
 export async function promote(
   controls: StepControls,
   role: RoleNodes,
   node: NodeId,
-): Promise<void> {
+  electionSecondsMax = controls.timings.failoverSecondsMax(role),
+): Promise<boolean> {
   const { leader, order, scope } = await controls.membersOf(role);
-  if (leader === undefined || leader === node) return;
+  if (leader === undefined || leader === node) return true;
   const others = order.filter((each) => each !== node);
   const minority = order.length - majorityOf(order.length);
   const behind = others.slice(0, minority);
@@ -46,12 +47,15 @@ export async function promote(
   await controls.start('partition', { groups, mode: 'disconnect', order });
   const window = controls.traffic.fromNow();
   const areBehind = (): boolean => window.writesAcceptedElsewhere(behind) > 0;
-  if (!(await controls.waitFor(areBehind, controls.timings.restartSecondsMax())))
-    return controls.stop('partition');
+  if (!(await controls.waitFor(areBehind, controls.timings.restartSecondsMax()))) {
+    await controls.stop('partition');
+    return false;
+  }
   await controls.rest();
   await controls.start('pause', { target: 'all', ...scope, order: paused });
   await controls.stop('partition');
   // A system may refuse to elect this node, which says nothing about its other failovers.
-  await awaitNewLeader(controls, role, leader, controls.timings.failoverSecondsMax(role));
+  const successor = await awaitNewLeader(controls, role, leader, electionSecondsMax);
   await controls.stop('pause');
+  return successor !== undefined;
 }

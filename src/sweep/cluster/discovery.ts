@@ -55,12 +55,16 @@ export class Discovery {
       : undefined;
   }
 
+  noteEventsOfCalm(eventsOfCalm: readonly string[]): void {
+    this.system = { ...this.system, eventsOfCalm };
+  }
+
   /** Updates `system`, and resolves with its steps. */
   async look(seenEarlier?: readonly Link[]): Promise<SelectedSteps> {
     const run = this.#run;
     const used = followsTraffic(run) ? await usedLinksOf(run.cluster, seenEarlier) : undefined;
     const callersOf = this.system.callersOf ?? (await this.#controls.environment.naming?.callers());
-    this.system = { ...(await this.#leaders.systemOf(run, used)), callersOf };
+    this.system = { ...this.system, ...(await this.#leaders.systemOf(run, used)), callersOf };
     this.#planned = plannedSteps(clusterCatalogue, this.system);
     return this.#planned;
   }

@@ -84,14 +84,17 @@ export class RecoveryWatch {
     await untilRestarted(nodes, clock, this.#controls.environment.signal);
     const lateMembers = await this.#untilSettled(secondsMax);
     if (lateMembers === undefined) return undefined;
+    this.#controls.environment.views?.forget();
     const lateServers = await this.#untilServed(secondsMax);
     if (lateServers === undefined) {
       if (!this.#state.has('crash')) onUnserved?.();
       return undefined;
     }
+    const lateViews = await this.#untilAllListAll(secondsMax);
+    if (lateViews === undefined) return undefined;
     const waited = {
       seconds: Math.round((clock.now() - healedNs) / nsPerMs) / 1000,
-      nodes: lateMembers.length > 0 ? lateMembers : lateServers,
+      nodes: [lateViews, lateMembers].find((late) => late.length > 0) ?? lateServers,
     };
     const recovery = withSlowStart(waited, this.#run, this.#recoveredNs);
     this.#recoveredNs = clock.now();
@@ -142,6 +145,20 @@ export class RecoveryWatch {
     this.#progress = undefined;
     if (!isOver || this.#state.has('crash')) return undefined;
     return [...new Set(late.map((thread) => clients.placement.nodeOf(thread)))];
+  }
+
+  /** Resolves with the nodes that were the last to list all members again. */
+  async #untilAllListAll(secondsMax: number): Promise<readonly string[] | undefined> {
+    const controls = this.#controls;
+    const { views } = controls.environment;
+    if (views === undefined) return [];
+    let late = views.incomplete;
+    using _trickle = controls.trickleSoon();
+    const areWhole = (): boolean => {
+      if (views.incomplete.length > 0) late = views.incomplete;
+      return views.incomplete.length === 0 || this.#state.has('crash');
+    };
+    return (await controls.waitFor(areWhole, secondsMax)) ? late : undefined;
   }
 
   /** Whether a client has recovered although this is its latest result of a kind. */

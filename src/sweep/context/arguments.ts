@@ -7,7 +7,9 @@ import { nearestHint } from '../../core/text/nearest.ts';
 import { shown } from '../../core/text/shown.ts';
 import type { StepControls } from '../controls.ts';
 
-const defaultSecondsMax = 30;
+const usualSecondsMax = 30;
+/** An outage is one and a half failovers. */
+const outagesMax = 3;
 
 export function nodesNamed({ environment: { roles } }: StepControls, names: NodeNames): NodeId[] {
   const all = roles.flatMap(({ nodes }) => nodes);
@@ -58,8 +60,15 @@ export function numberAtLeast(min: number, name: string, value: number): number 
   throw usageError(`${name} is ${shown(value)}, not a number${bound}`);
 }
 
-export const secondsMaxIn = ({ secondsMax = defaultSecondsMax }: WaitOptions): number =>
-  numberAtLeast(0, 'secondsMax', secondsMax);
+/** A system that fails over slowly gets longer by default. */
+export function secondsMaxIn(
+  { environment, timings }: StepControls,
+  { secondsMax }: WaitOptions = {},
+): number {
+  if (secondsMax !== undefined) return numberAtLeast(0, 'secondsMax', secondsMax);
+  const outages = environment.roles.map((role) => timings.outageSeconds(role));
+  return Math.max(usualSecondsMax, Math.ceil(outagesMax * Math.max(...outages)));
+}
 
 /** A scenario's types may be unchecked, and an ignored option would test something else. */
 export function allowOptions<Options extends object>(

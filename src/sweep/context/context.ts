@@ -8,6 +8,7 @@ import type {
   ScenarioLoad,
 } from '../../core/seams/scenario.ts';
 import type { StepControls } from '../controls.ts';
+import { lagFollower } from '../steps/lag-follower.ts';
 import { slowSyncMs } from '../steps/node-faults.ts';
 import {
   allowOptions,
@@ -17,6 +18,7 @@ import {
   roleNamed,
   targetsNamed,
 } from './arguments.ts';
+import { sendBurst } from './burst.ts';
 import { performCrash } from './crashes.ts';
 import { ScriptFaults } from './faults.ts';
 import { awaitLeader, electNode, runningFollowers } from './members.ts';
@@ -45,20 +47,21 @@ function clusterOf(controls: StepControls, main: RoleNodes, faults: ScriptFaults
     faults.inject(family, { target: 'all', order: targets(names), ...fields });
   return {
     nodes: [...main.nodes],
+    events: [...environment.eventNames],
     leader: (role) => awaitLeader(controls, roleOr(role)),
     follower: async (role) => (await runningFollowers(controls, roleOr(role)))[0]!,
     followers: (role) => runningFollowers(controls, roleOr(role)),
     status: (name) => environment.statusOf(memberNamed(controls, main, name).node),
     isolate(names, options = {}) {
-      allowOptions(options, 'from', 'mode');
-      const { from = environment.faultNodes, mode = 'disconnect' } = options;
+      allowOptions(options, 'from', 'mode', 'replaces');
+      const { from = environment.faultNodes, mode = 'disconnect', replaces } = options;
       if (!['disconnect', 'blackhole'].includes(mode))
         throw usageError(`mode is ${mode}`, 'disconnect or blackhole');
       const side = targets(names);
       const others = nodesNamed(controls, from).filter((node) => !side.includes(node));
       if (others.length === 0) throw usageError('no node is on the other side of the cut');
       const groups = [side, others];
-      return faults.inject('partition', { groups, mode, order: groups.flat() });
+      return faults.inject('partition', { groups, mode, order: groups.flat(), replaces });
     },
     kill(names, options = {}) {
       allowOptions(options, 'at', 'during', 'secondsMax');
@@ -84,6 +87,18 @@ function clusterOf(controls: StepControls, main: RoleNodes, faults: ScriptFaults
         mode: 'offset',
         offsetMs: numberAtLeast(-Infinity, 'offsetMs', offsetMs),
       }),
+    async lagFollower() {
+      faults.require('partition');
+      // A later write to the same key would hide the loss of what the snapshot brings.
+      controls.crashWrites.beforeCrash('half');
+      return (await lagFollower(controls, main)).nodes[0]!;
+    },
+    burst(name, count) {
+      const { role, node } = memberNamed(controls, main, name);
+      if (count !== undefined) numberAtLeast(1, 'count', count);
+      return sendBurst(controls, role, node, count);
+    },
+    repeat: async (action, name) => faults.repeat(action, memberNamed(controls, main, name).node),
     makeLeader(name) {
       const { role, node } = memberNamed(controls, main, name);
       return electNode(controls, role, node);
@@ -93,6 +108,7 @@ function clusterOf(controls: StepControls, main: RoleNodes, faults: ScriptFaults
       return faults.inject(family, fields, options.optional);
     },
     heal: (family) => faults.heal(family),
+    healExcept: (family) => faults.healExcept(family),
   };
 }
 

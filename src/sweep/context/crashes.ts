@@ -58,7 +58,9 @@ async function crashAt(controls: StepControls, faults: ScriptFaults, crash: Cras
     at,
     crash: kind,
     ...(kind === 'power-loss' && state !== randomState && { state: choice }),
-    ...(typeof during === 'string' ? { during } : { actionMs: 1000 * secondsMaxIn(crash) }),
+    ...(typeof during === 'string'
+      ? { during }
+      : { actionMs: 1000 * secondsMaxIn(controls, crash) }),
   };
   faults.forgetEvents();
   const crashing = controls.attempt('crash-point', fault);

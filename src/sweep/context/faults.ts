@@ -6,6 +6,7 @@ import type { NodeNames } from '../../core/seams/scenario.ts';
 import type { StepControls } from '../controls.ts';
 import { Unreached } from '../unreached.ts';
 import { targetsNamed } from './arguments.ts';
+import { backgroundOf } from './background.ts';
 
 /** Healing these starts nodes, which may need their links and their peers to become ready. */
 const healedLast = new Set(['kill', 'power-loss', 'crash-point']);
@@ -23,7 +24,7 @@ export class ScriptFaults {
   /** A fault that is not confirmed makes the step a miss, unless it is optional. */
   async inject(family: string, value: object | undefined, isOptional = false): Promise<void> {
     const controls = this.#controls;
-    this.require(family);
+    this.#requireDeclared(family);
     const { order, groups } = fields(value);
     // A cut between groups leaves out the links that allow no faults by itself.
     if (order !== undefined && groups === undefined) targetsNamed(controls, order as NodeNames);
@@ -36,16 +37,34 @@ export class ScriptFaults {
   async heal(family?: string): Promise<void> {
     const controls = this.#controls;
     if (family !== undefined) this.require(family);
-    // A crash at a point is a `kill` or a `power-loss` to the script.
-    const isMeant = (active: string): boolean =>
-      family === undefined ||
-      active === family ||
-      (active === 'crash-point' && healedLast.has(family));
-    const families = controls.activeFamilies
-      .filter(isMeant)
-      .toSorted((a, b) => Number(healedLast.has(a)) - Number(healedLast.has(b)));
+    const background = backgroundOf(controls);
+    background.stopRepeating();
     this.forgetEvents();
-    for (const each of families) await controls.stop(each);
+    for (const each of this.#inHealingOrder(family)) await controls.stop(each);
+    if (controls.activeFamilies.length === 0) await background.finish();
+  }
+
+  async healExcept(family: string): Promise<void> {
+    const controls = this.#controls;
+    this.require(family);
+    const kept = this.#inHealingOrder(family);
+    if (kept.length === 0) return this.heal();
+    const background = backgroundOf(controls);
+    background.stopRepeating();
+    this.forgetEvents();
+    for (const each of this.#inHealingOrder().filter((active) => !kept.includes(active))) {
+      if (healedLast.has(each)) background.restartAfter(each);
+      else await controls.stop(each);
+    }
+  }
+
+  repeat(action: string, node: NodeId): void {
+    this.require(action);
+    if (!this.#controls.environment.isOneShot(action))
+      throw usageError(`${action} is not a one-shot action`, `await cluster.inject('${action}')`);
+    this.forgetEvents();
+    this.#requireDeclared(action);
+    backgroundOf(this.#controls).repeat(action, node);
   }
 
   require(family: string): void {
@@ -69,5 +88,24 @@ export class ScriptFaults {
       for (const node of environment.roles.flatMap(({ nodes }) => nodes))
         this.#eventsBefore.set(`${name} ${node}`, environment.countEvent(name, [node])!);
     }
+  }
+
+  /** A scenario may use any nemesis of its run, but a part of a step only those that it names. */
+  #requireDeclared(family: string): void {
+    this.require(family);
+    if (!this.#controls.hasDeclared(family))
+      throw usageError(`${family} is not in needs.faults`, `needs: { faults: ['${family}'] }`);
+  }
+
+  /** The active nemeses that `family` stands for, or all. */
+  #inHealingOrder(family?: string): string[] {
+    // A crash at a point is a `kill` or a `power-loss` to the script.
+    const isMeant = (active: string): boolean =>
+      family === undefined ||
+      active === family ||
+      (active === 'crash-point' && healedLast.has(family));
+    return this.#controls.activeFamilies
+      .filter(isMeant)
+      .toSorted((a, b) => Number(healedLast.has(a)) - Number(healedLast.has(b)));
   }
 }

@@ -4,6 +4,7 @@ import type { RoleNodes } from '../../core/model/topology.ts';
 import { mayPromote, promote } from '../audit/promotion.ts';
 import type { StepControls } from '../controls.ts';
 import { Unreached } from '../unreached.ts';
+import { secondsMaxIn } from './arguments.ts';
 import { awaitCheckpoint } from './waits.ts';
 
 /** Election timeouts are random, so another node may win. */
@@ -42,6 +43,10 @@ export async function electNode(
         isFinal: true,
       });
     if (election === electionsMax) throw new Unreached(`${node} won none of ${election} elections`);
-    await promote(controls, role, node);
+    const secondsMax = Math.min(controls.timings.failoverSecondsMax(role), secondsMaxIn(controls));
+    const isMeasured = controls.timings.hasMeasured(role.name);
+    // Another attempt would only repeat the wait.
+    if (!(await promote(controls, role, node, isMeasured ? secondsMax : undefined)))
+      throw new Unreached(`no election took place that ${node} could have won`);
   }
 }

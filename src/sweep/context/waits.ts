@@ -8,6 +8,7 @@ import { nearestHint } from '../../core/text/nearest.ts';
 import type { StepControls } from '../controls.ts';
 import type { StepSpec } from '../step-spec.ts';
 import { awaitNewLeader } from '../steps/failover.ts';
+import { awaitReaction } from '../steps/reaction.ts';
 import { Unreached } from '../unreached.ts';
 import {
   allowOptions,
@@ -53,17 +54,25 @@ export const waitsOf = (
   async newLeader(name, options = {}) {
     allowOptions(options, 'secondsMax');
     const old = memberNamed(controls, role, name);
-    const secondsMax = secondsMaxIn(options);
+    const secondsMax = secondsMaxIn(controls, options);
     const leader = await awaitNewLeader(controls, old.role, old.node, secondsMax);
     if (leader === undefined)
       throw new Unreached(`no node took over from ${old.node} in ${secondsMax} s`);
     return leader;
   },
+  reaction: () => awaitReaction(controls, role),
+  async settled(options = {}) {
+    allowOptions(options, 'secondsMax');
+    if (await isMetInTime(controls, () => controls.environment.areSettled(), options)) return;
+    throw new Unreached(`the nodes did not agree within ${secondsMaxIn(controls, options)} s`);
+  },
   recovered: () => awaitCheckpoint(controls, 'recovery'),
   async condition(description, isMet, options = {}) {
     allowOptions(options, 'secondsMax');
     if (await isMetInTime(controls, isMet, options)) return;
-    throw new Unreached(`"${description}" did not become true in ${secondsMaxIn(options)} s`);
+    throw new Unreached(
+      `"${description}" did not become true in ${secondsMaxIn(controls, options)} s`,
+    );
   },
   elapsed: (seconds) => controls.wait(numberAtLeast(0, 'seconds', seconds)),
 });
@@ -97,14 +106,15 @@ async function awaitCount(
   countAt: (nodes: readonly NodeId[]) => number,
 ): Promise<void> {
   numberAtLeast(1, 'count', count);
-  allowOptions(options, 'at', 'notAt', 'secondsMax');
+  allowOptions(options, 'at', 'notAt', 'secondsMax', 'optional');
   const all = controls.environment.roles.flatMap((role) => role.nodes);
   const excluded = nodesNamed(controls, options.notAt ?? []);
   const nodes = nodesNamed(controls, options.at ?? all).filter((node) => !excluded.includes(node));
   if (await isMetInTime(controls, () => countAt(nodes) >= count, options, countPollMs)) return;
+  if (options.optional) return;
   const location = nodes.length < all.length ? ` at ${nodes.join(', ') || 'no node'}` : '';
   throw new Unreached(
-    `waited ${secondsMaxIn(options)} s for ${counted(count, noun)}${location}, and saw ${countAt(nodes)}`,
+    `waited ${secondsMaxIn(controls, options)} s for ${counted(count, noun)}${location}, and saw ${countAt(nodes)}`,
   );
 }
 
@@ -116,7 +126,7 @@ async function isMetInTime(
 ): Promise<boolean> {
   const isOver = await controls.waitFor(
     () => controls.mustStop() || isMet(),
-    secondsMaxIn(options),
+    secondsMaxIn(controls, options),
     pollMs,
   );
   if (controls.mustStop()) throw stopped();

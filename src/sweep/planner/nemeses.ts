@@ -46,13 +46,19 @@ export function sweptNemeses(
 
 function nemesesOfScenarios({ sweep }: Swept, all: readonly Nemesis[]): Nemesis[] {
   const names = all.map(({ family }) => family);
-  const needed = sweep?.scenarios?.flatMap(({ name, needs }) => {
-    const wrong = needs?.faults?.find((family) => !names.includes(family));
-    if (wrong === undefined) return needs?.faults ?? [];
+  const scripts = [
+    ...(sweep?.scenarios ?? []).map(({ name, needs }) => ({ kind: 'scenario', name, needs })),
+    ...(sweep?.stepParts ?? []),
+  ];
+  const needed = scripts.flatMap(({ kind, name, needs }) => {
+    const own = needs?.faults?.map((word) => word.split(':', 1)[0]!) ?? [];
+    const wrong = own.find((family) => !names.includes(family));
+    if (wrong === undefined) return own;
     throw usageError(
-      `scenario ${name} needs ${wrong}, which is not a nemesis`,
+      `${kind} ${name} needs ${wrong}, which is not a nemesis`,
       nearestHint(wrong, names),
     );
   });
-  return all.filter(({ family }) => needed?.includes(family));
+  const families = new Set(needed);
+  return all.filter(({ family }) => families.has(family));
 }

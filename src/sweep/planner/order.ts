@@ -16,13 +16,16 @@ export function interleaved<Item>(lists: readonly (readonly Item[])[]): Item[] {
 export function breadthFirst<Each extends StepSpec>(steps: readonly Each[]): Each[] {
   const rankOf = ({ family }: Each): number => closingFamilies.indexOf(family);
   const firstRound = new Set(firstRoundOf(steps));
-  const isLate = (step: Each): number => Number(!firstRound.has(step) && !step.imageWeight);
+  const stageOf = (step: Each): number =>
+    firstRound.has(step) ? 0 : 1 + Number(!step.imageWeight);
   const families = Map.groupBy(steps, ({ family }) => family);
   return interleaved([...families.values()]).toSorted(
-    (a, b) => rankOf(a) - rankOf(b) || isLate(a) - isLate(b),
+    (a, b) => rankOf(a) - rankOf(b) || stageOf(a) - stageOf(b),
   );
 }
 
-/** The first step of each family. */
+/** The first step of each family, and the essential ones. */
 export const firstRoundOf = <Each extends StepSpec>(steps: readonly Each[]): Each[] =>
-  steps.filter((step) => steps.find(({ family }) => family === step.family) === step);
+  steps.filter(
+    (step) => step.isEssential || steps.find(({ family }) => family === step.family) === step,
+  );

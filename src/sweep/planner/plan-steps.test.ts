@@ -84,7 +84,9 @@ test('the steps that cannot run are listed once for each reason', () => {
 
 test('skipping a crash skips every step that includes it', () => {
   const { ids } = planned({ option: { 'sweep.skip': 'kill:all,kill:majority' } });
-  expect(ids.filter((id) => id.includes('kill'))).toEqual([
+  const isComposed = (id: string): boolean => id.split('+').length === 3;
+  expect(ids.filter((id) => /-all\+/.test(id) && id.includes('kill'))).toEqual([]);
+  expect(ids.filter((id) => id.includes('kill') && !isComposed(id))).toEqual([
     'kill:leader',
     'kill-again:follower',
     'kill:follower',
@@ -163,7 +165,17 @@ test('each family has a step before any has a second, and --depth first ends the
   const families = steps.filter((step) => !isClosing(step)).map(({ family }) => family);
   const { size } = new Set(families);
   expect(new Set(families.slice(0, size)).size).toBe(size);
-  expect(first.ids).toEqual([...ids.slice(0, size), 'storm:all', 'new-address:follower']);
+  const hardest = [
+    'just-installed+power-loss+quiet-restart:follower',
+    'long-tail+pause+victim-leads:leader',
+  ];
+  expect(ids.slice(size, size + 2)).toEqual(hardest);
+  expect(first.ids).toEqual([
+    ...ids.slice(0, size),
+    ...hardest,
+    'storm:all',
+    'new-address:follower',
+  ]);
   expect(first.ids).toEqual(
     expect.arrayContaining(['partition:leader-alone', 'power-loss:all', 'compact']),
   );
@@ -187,12 +199,14 @@ test.each([
 });
 
 test('whatever is skipped, each step and each nemesis is run or listed', () => {
-  const all = allSteps(clusterCatalogue, etcdSystem());
-  const words = fc.subarray([...new Set(all.flatMap(wordsFor))], { minLength: 1, maxLength: 6 });
+  const usual = allSteps(clusterCatalogue, etcdSystem());
+  const words = fc.subarray([...new Set(usual.flatMap(wordsFor))], { minLength: 1, maxLength: 6 });
   fc.assert(
     fc.property(words, fc.constantFrom('first', 'reduced'), (skip, depth) => {
       const system = etcdSystem({ option: { 'sweep.skip': skip.join(), 'sweep.depth': depth } });
       const { steps, notTried } = plannedSteps(clusterCatalogue, system);
+      // The composed steps are chosen from the parts that are left.
+      const all = allSteps(clusterCatalogue, system);
       const listed = notTried.flatMap((row) => row.steps!);
       expect([...idsOf(steps), ...listed].toSorted()).toEqual(idsOf(all).toSorted());
 
@@ -204,7 +218,7 @@ test('whatever is skipped, each step and each nemesis is run or listed', () => {
       const named = uncoveredBy(clusterCatalogue, system).flatMap(({ fault, flags }) =>
         `${fault} ${flags}`.split(/[ ,]+/),
       );
-      const accounted = new Set([...all.flatMap(nemesesOf), ...pointNemeses, ...named]);
+      const accounted = new Set([...usual.flatMap(nemesesOf), ...pointNemeses, ...named]);
       expect(Object.keys(nemeses).filter((family) => !accounted.has(family))).toEqual([]);
     }),
     { numRuns: scaled(200) },

@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import { configSchema } from '../../config/schema.ts';
 import { settingsFromConfig } from '../../config/settings.ts';
+import { promiseOutcome } from '../../core/findings/promise-results.ts';
 import type { StepResult } from '../../core/findings/sweep-table.ts';
 import type { Promises } from '../../core/model/promises.ts';
 import { withNeededWorkloads } from '../../run/clusters/further-workloads.ts';
 import { builtIn } from '../../run/plan/definitions.ts';
 import { makePlan, resolvePlan } from '../../run/plan/plan.ts';
 import { furtherWorkloadsOf } from '../../run/promises/needed-workloads.ts';
-import { whyPromiseUntested } from '../../run/promises/promise-account.ts';
+import { promiseFields, whyPromiseUntested } from '../../run/promises/promise-account.ts';
 import { clusterCatalogue } from '../cluster/catalogue.ts';
 import { plannedSteps } from './plan-steps.ts';
 import { promisesAtRisk } from './promises-at-risk.ts';
@@ -87,4 +88,20 @@ test('patterns imply promises, a declaration overrides them, and an option overr
     origins: { durability: 'assumed', catchUp: 'pattern', failover: 'declared', reads: 'setting' },
   });
   expect(plan.checks).toMatchObject([{ checker: 'linearizable' }]);
+});
+
+test('a promise counts the situations in which it held, and none that was not reached', () => {
+  const { plan, rows } = promising(
+    { durability: 'minority-power-loss' },
+    { 'sweep.depth': 'first' },
+  );
+  const outcomeOf = (steps: readonly StepResult[]): string =>
+    promiseOutcome(
+      promiseFields(plan, steps, []).promises!.find(({ name }) => name === 'durability')!,
+    );
+  expect(outcomeOf(rows)).toMatch(/^held in \d+ steps, with 2 situations$/);
+  const missed = rows.map((row): StepResult =>
+    row.id.startsWith('only-copy') ? Object.assign(row, { outcome: 'hit-nothing' }) : row,
+  );
+  expect(outcomeOf(missed)).toMatch(/, with 1 situation$/);
 });

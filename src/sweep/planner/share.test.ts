@@ -20,7 +20,7 @@ const etcd = makePlan(settingsFromConfig(configSchema.parse(settings)), builtIn)
 
 /** Each shard has another seed. */
 function sharded(of: number, options: Record<string, string> = {}) {
-  const plan = { ...etcd, options };
+  const plan = { ...etcd, options: { ...options, 'sweep.shard': `1/${of}` } };
   const cluster = assumedSystem(plan, resolvePlan(plan, builtIn));
   const shares = Array.from({ length: of }, (_, i) => {
     return new Share(

@@ -45,6 +45,8 @@ export interface SweptSystem {
   readonly hasGenerations?: (role: RoleNodes) => boolean;
   /** Whether a node of the role has logged a rule's event; absent before the cluster runs. */
   readonly hasEvent?: (name: string, role: RoleNodes) => boolean;
+  /** The declared events that occurred in the calm step; absent before the cluster runs. */
+  readonly eventsOfCalm?: readonly string[];
   /** How the nodes address each other; absent if the run does not look. */
   readonly callersOf?: CallersOf | undefined;
 }

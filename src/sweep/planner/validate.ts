@@ -16,15 +16,19 @@ export function validateSteps(catalogue: Catalogue, system: SweptSystem): void {
   const { only = [], skip = [], unpromised = {}, isOneScenario } = system.resolved.sweep!;
   const { all, find } = stepIndex(catalogue, system);
   const isFirstStart = (word: string): boolean => catalogue.hasPoints && namesFirstStart(word);
+  const words = [
+    ...nemesesIn(catalogue.definitions),
+    ...(system.resolved.unsweptNemeses ?? []),
+    ...all.flatMap(wordsFor),
+  ];
+  // Another seed may plan it.
+  const isComposed = (word: string): boolean =>
+    word.split('+').length === 3 && word.split('+').every((part) => words.includes(part));
   validateSkip(
-    skip.filter(
-      (word) => !Object.hasOwn(unpromised, word) && !isFirstStart(word) && find(word) === undefined,
-    ),
-    [
-      ...nemesesIn(catalogue.definitions),
-      ...(system.resolved.unsweptNemeses ?? []),
-      ...all.flatMap(wordsFor),
-    ],
+    skip
+      .filter((word) => !Object.hasOwn(unpromised, word) && !isFirstStart(word))
+      .filter((word) => !isComposed(word) && find(word) === undefined),
+    words,
   );
 
   const { steps, notTried } = selectRunnable(all, system);

@@ -6,7 +6,8 @@ import type { StepControls } from '../controls.ts';
 import { isService, survivesOneLoss, targetRolesOf, type SweptSystem } from '../planner/system.ts';
 import { performStep } from '../perform.ts';
 import type { Step, StepDefinition } from '../step.ts';
-import { followerBehind, lagFollower } from './catch-up.ts';
+import { followerBehind } from './catch-up.ts';
+import { lagFollower } from './lag-follower.ts';
 import { slowSyncMs } from './node-faults.ts';
 import { runTrigger, type Trigger } from './triggers.ts';
 
@@ -23,6 +24,28 @@ const columns = { repeat: 'repeated', kill: 'with kill', 'catch-up': 'in catch-u
 /** Each nemesis is a family, so that all of them are in the first round. */
 export const actionSteps: StepDefinition = {
   name: 'ACTION',
+  manuals: [
+    {
+      ids: ['ACTION'],
+      what: 'One of your [custom faults](docs/guides/scenarios.md#custom-faults) runs',
+      page: 'docs/guides/scenarios.md#custom-faults',
+    },
+    {
+      ids: ['ACTION+repeat'],
+      what: 'The one-shot action ACTION is repeated for 3 s',
+      page: 'docs/guides/scenarios.md#custom-faults',
+    },
+    {
+      ids: ['ACTION+kill'],
+      what: 'A kill interrupts the one-shot action ACTION',
+      page: 'docs/guides/scenarios.md#custom-faults',
+    },
+    {
+      ids: ['ACTION+catch-up'],
+      what: 'ACTION runs while a follower catches up, in two rounds (one in the simulator)',
+      page: 'docs/guides/scenarios.md#custom-faults',
+    },
+  ],
   family: 'each custom fault',
   nemeses: [],
   steps: (system) =>

@@ -31,6 +31,10 @@ const mayCutOff = (role: RoleNodes, { resolved }: SweptSystem): boolean =>
 
 const common = {
   family: 'bounded reads',
+  manual: {
+    ids: ['cut-off-reads:follower', 'late-reads:all'],
+    what: 'Under `reads: { staleMsMax }`, keys are written and then read at every node once the bound has passed. With `cut-off-reads`, one node is cut off for all that time',
+  },
   group: 'bounded reads',
   condition: 'written keys are read once the bound has passed',
   whyNot: (_role, system) =>

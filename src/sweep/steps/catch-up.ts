@@ -1,17 +1,8 @@
 /** The steps in which a follower falls behind and catches up. */
-import { counted } from '../../../checkers/claims/shown.ts';
-import { backingOf } from '../../core/model/seen-traffic.ts';
-import { snapshotInstalled, snapshotTaken } from '../../core/model/system-events.ts';
-import type { RoleNodes } from '../../core/model/topology.ts';
-import type { StepControls } from '../controls.ts';
 import { defineStep, type RoleStep, type ScriptContext } from '../define-step.ts';
 import { hasPeerLinks, survivesOneLoss } from '../planner/system.ts';
-import { awaitWritesElsewhere } from './failover.ts';
-import { restartNodes } from './node-faults.ts';
-import { runTrigger, type Trigger } from './triggers.ts';
-
-/** Without declared events, a follower misses this many writes, or those of this many seconds. */
-const lag = { writes: 1000, seconds: 4 };
+import { lagFollower } from './lag-follower.ts';
+import { runTrigger } from './triggers.ts';
 
 export const followerBehind = 'a write is accepted while the follower is cut off';
 
@@ -19,6 +10,11 @@ const cutOfOne = { family: 'partition', target: 'one' };
 const common = {
   target: 'follower',
   group: 'catch-up',
+  manual: {
+    ids: ['catch-up:follower', 'catch-up+kill:follower'],
+    what: 'A follower is cut off until it needs a snapshot. It then catches up, or with `+kill` is killed while it does so',
+    condition: 'a write is accepted while the follower is cut off',
+  },
   columns: 'faults',
   condition: followerBehind,
   optionalFaults: ['restart'],
@@ -41,83 +37,6 @@ export const catchUps = [
     run: killDuringCatchUp,
   }),
 ];
-
-/**
- * Cuts a follower off until it needs a snapshot. Firing reconnects it. The others must take two
- * snapshots each: after the first, a log usually keeps some entries for slow followers.
- */
-export async function lagFollower(controls: StepControls, role: RoleNodes): Promise<Trigger> {
-  const { environment, traffic } = controls;
-  await restartSnapshotSenders(controls, role);
-  const { order, scope } = await controls.membersOf(role);
-  const follower = order.slice(0, 1);
-  const others = order.slice(1);
-  const countAt = (name: string, nodes: typeof order) => environment.countEvent(name, nodes);
-  const boundSeconds = environment.recoveryBoundSeconds;
-  const aim = { shape: 'one', ...scope, ...backingOf(role) };
-  // After a black hole, TCP would deliver what was sent meanwhile, and no snapshot would be needed.
-  await controls.start('partition', { ...aim, mode: 'disconnect', order });
-  const window = traffic.fromNow();
-  controls.surge();
-  const takenBefore = countAt(snapshotTaken, others);
-  const installedBefore = countAt(snapshotInstalled, follower);
-  if (takenBefore === undefined)
-    await controls.loadFor(lag.seconds, () => window.writesAcceptedElsewhere([]) >= lag.writes);
-  else {
-    const wanted = takenBefore + 2 * others.length;
-    await controls.loadFor(boundSeconds, () => countAt(snapshotTaken, others)! >= wanted);
-  }
-  const missedWrites = (): number => window.writesAcceptedElsewhere(follower);
-  // Some systems accept no write until they have given up on the follower.
-  if (missedWrites() === 0) await awaitWritesElsewhere(controls, role, follower[0]!);
-  if (missedWrites() > 0 || traffic.writes === 0)
-    controls.observe(`${follower[0]} missed ${counted(missedWrites(), 'write')}`);
-  controls.calmDown();
-  const isInstalled = (): boolean => countAt(snapshotInstalled, follower) !== installedBefore;
-  return {
-    nodes: follower,
-    fire() {
-      environment.snapshotSenders?.noteSnapshot();
-      return controls.stop('partition');
-    },
-    async finish(hasCrashed) {
-      // A node may complete the installation when it restarts, without the event.
-      if (hasCrashed) return;
-      if (installedBefore === undefined) return controls.wait(1);
-      await controls.loadFor(controls.timings.restartSecondsMax() / 2, isInstalled);
-      if (!isInstalled())
-        controls.miss(`${follower[0]} did not reach the event ${snapshotInstalled}`);
-    },
-  };
-}
-
-/** For each sweep, how many snapshots had been installed when it last restarted their senders. */
-const installedAtLastRestart = new WeakMap<StepControls, number>();
-
-/**
- * A node that has just sent a snapshot may keep its whole log for a while, as etcd does for 30 s.
- * No follower would then need the next snapshot. A restart ends that. If the only snapshot was that
- * of the previous catch-up, the leader has sent it.
- */
-async function restartSnapshotSenders(controls: StepControls, role: RoleNodes): Promise<void> {
-  const { environment } = controls;
-  const installed = environment.countEvent(snapshotInstalled, role.nodes) ?? 0;
-  const allowed = environment.nodesAllowing({ family: 'restart', target: 'all', role });
-  if (installed === 0 || allowed.length === 0 || !environment.canInject('restart')) return;
-  const { leader, order } = await controls.membersOf(role);
-  const sentSince = installed - (installedAtLastRestart.get(controls) ?? -Infinity);
-  installedAtLastRestart.set(controls, installed);
-  const candidates = leader !== undefined && sentSince <= 1 ? [leader] : order;
-  const senders = candidates.filter(
-    (node) => environment.snapshotSenders?.mayHaveSent(node) ?? true,
-  );
-  if (senders.length === 0) return;
-  // Otherwise a restarted node might need a snapshot itself.
-  controls.lull();
-  await restartNodes(controls, senders);
-  controls.calmDown();
-  await controls.requireWrites(5);
-}
 
 /** Kills the follower while it catches up, and again while it recovers from that. */
 async function killDuringCatchUp({ controls, role }: ScriptContext): Promise<void> {

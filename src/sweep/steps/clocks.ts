@@ -10,6 +10,11 @@ const skewSeconds = 12;
 const clockStep = (name: string, direction: 1 | -1): StepDefinition =>
   defineStep({
     name,
+    manual: {
+      ids: ['clock-ahead:leader', 'clock-back:follower'],
+      what: "The node's wall clock jumps by a minute, and [stays wrong](docs/reference/sweep-steps.md#order-and-depth)",
+      page: 'docs/reference/sweep-steps.md#order-and-depth',
+    },
     family: 'clocks',
     target: among(['leader', 'follower']),
     group: 'clocks, restart',

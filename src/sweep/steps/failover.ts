@@ -216,11 +216,13 @@ export async function awaitRequestsAt(controls: StepControls, node: NodeId): Pro
   return requestsAt.get(node) ?? 0;
 }
 
-function noteFailover(
-  { timings, activeFamilies }: StepControls,
-  role: RoleNodes,
-  seconds: number,
-): void {
+function noteFailover(controls: StepControls, role: RoleNodes, seconds: number): void {
+  const { timings, activeFamilies, environment } = controls;
   const isSilent = activeFamilies.includes('partition') || activeFamilies.includes('pause');
+  const usual = timings.usualIfFarShorter(role, { seconds, isSilent });
+  if (usual !== undefined) {
+    const summary = `a failover took ${seconds.toFixed(1)} s, and the earlier ones at most ${usual.toFixed(1)} s`;
+    environment.reportBreach('slow-failover', role, summary, false);
+  }
   timings.noteFailover(role, { seconds, isSilent });
 }

@@ -4,6 +4,7 @@ import { clientsHost } from '../../core/model/ids.ts';
 import { usesEnv } from '../../core/model/roles.ts';
 import { hasSilentPeers } from '../../core/model/seen-traffic.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
+import { partitionManual } from './partitions.ts';
 import { defineStep, type RoleStep } from '../define-step.ts';
 import { hasPeerLinks, isJoint } from '../planner/system.ts';
 
@@ -11,7 +12,7 @@ const degradedSeconds = 2;
 
 const hasOwnClients = (role: RoleNodes): boolean => role.servesClients && !isJoint(role);
 
-const linkStep = (name: NemesisName, family: string, fields: object): RoleStep => ({
+const linkStep = (name: NemesisName, family: string, fields: object): Omit<RoleStep, 'manual'> => ({
   name,
   family,
   target: (role) => [
@@ -29,22 +30,30 @@ const linkStep = (name: NemesisName, family: string, fields: object): RoleStep =
   },
 });
 
-export const slowLinks = defineStep(
-  linkStep('slow-link', 'slow links', { kind: 'delay', latencyMs: 100, jitterMs: 50 }),
-);
+export const slowLinks = defineStep({
+  ...linkStep('slow-link', 'slow links', { kind: 'delay', latencyMs: 100, jitterMs: 50 }),
+  manual: { ids: ['slow-link:peers'], what: 'Connections are slow' },
+});
 
-export const flakyLinks = defineStep(
-  linkStep('flaky-link', 'broken links', { kind: 'break', afterBytes: 2000 }),
-);
+export const flakyLinks = defineStep({
+  ...linkStep('flaky-link', 'broken links', { kind: 'break', afterBytes: 2000 }),
+  manual: { ids: ['flaky-link:clients'], what: 'Connections break again and again' },
+});
 
 export const lostReplies = defineStep({
   ...linkStep('lost-reply', 'lost replies', { mode: 'reset', share: 0.2 }),
+  manual: {
+    ids: ['lost-reply:peers'],
+    what: 'Requests arrive, but some replies are lost',
+    page: 'docs/reference/faults.md#lost-replies',
+  },
   // As with `--nemesis all`, the demo systems run without the relay (ADR 25).
   appliesTo: (_, { resolved }) => !usesEnv(resolved.system),
 });
 
 export const clientCuts = defineStep({
   name: 'partition',
+  manual: partitionManual,
   family: 'broken links',
   target: 'clients',
   group: 'links',

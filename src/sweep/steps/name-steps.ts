@@ -24,6 +24,11 @@ const common = (name: string) =>
 
 export const unresolvedNames = defineStep({
   ...common('unresolved-name'),
+  manual: {
+    what: 'A minority is down and its [host names do not resolve](docs/reference/sweep-steps.md#names-and-addresses), while another node restarts',
+    condition: 'a look-up fails, the restarted node responds, and a write is accepted',
+    page: 'docs/reference/sweep-steps.md#names-and-addresses',
+  },
   target: 'minority',
   condition: "a node starts and serves while a peer's name does not resolve",
   // One more node restarts while a minority is down.
@@ -34,6 +39,11 @@ export const unresolvedNames = defineStep({
 
 export const newAddresses = defineStep({
   ...common('new-address'),
+  manual: {
+    what: 'A follower returns with a new IP address, and a minority of the other nodes is cut off',
+    condition: 'a write is accepted while every majority needs the moved node',
+    page: 'docs/reference/sweep-steps.md#names-and-addresses',
+  },
   family: 'addresses',
   target: 'follower',
   condition: 'a write is accepted while every majority needs the moved node',

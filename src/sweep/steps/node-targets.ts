@@ -18,6 +18,10 @@ export const among =
       ? replicated.filter((target) => target !== 'follower' || !isJoint(role))
       : plain.filter((target) => target === 'all' || role.nodes.length > 1);
 
+/** A family for each replicated role, so that the first round hits every one of them. */
+export const familyIn = (role: RoleNodes, family: string): string =>
+  isReplicated(role) ? `${family} of ${role.name}` : family;
+
 /** A majority of two nodes is all of them. */
 export const effectOnNodes = ({ nodes }: RoleNodes, target: string): string =>
   target === 'majority' && majorityOf(nodes.length) === nodes.length ? 'all' : target;

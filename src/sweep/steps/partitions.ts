@@ -13,6 +13,8 @@ import { backingOf, hasSilentPeers } from '../../core/model/seen-traffic.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
 import { defineStep, type ScriptContext, type StepAim } from '../define-step.ts';
 import { hasPeerLinks, isService } from '../planner/system.ts';
+import { familyIn } from './node-targets.ts';
+import type { StepManual } from '../step.ts';
 import {
   awaitRequestsAt,
   conditionFor,
@@ -31,8 +33,17 @@ const harshestFirst = new Set<PartitionShapeName>([
   ...partitionShapeNames,
 ]);
 
+export const partitionManual: StepManual = {
+  ids: ['partition:halves'],
+  what: 'Links are cut. There is a step for each [shape](docs/reference/faults.md#partitions) of partition, for the `clients`, and for [cuts between roles](docs/reference/sweep-steps.md#steps-from-traffic)',
+  condition:
+    'for `leader-alone` and `leader-in-minority`, a new leader accepts a write, and after that a client still asks the old one. A leader that is cut from only some of the roles that it talks to is replaced, or stays for twice the slowest election so far. For `one` without a known leader, every node is cut off in turn',
+  page: 'docs/reference/faults.md#partitions',
+};
+
 export const partitions = defineStep({
   name: 'partition',
+  manual: partitionManual,
   target: shapesOf,
   group: 'partitions',
   columns: 'targets',
@@ -40,6 +51,7 @@ export const partitions = defineStep({
   // The instances of a service are cut from its dependencies instead.
   appliesTo: (role, system) => hasPeerLinks(role) && (isReplicated(role) || !isService(system)),
   traits: (aim) => ({
+    family: familyIn(aim.role, 'partitions'),
     needsLeader: isForLeader(aim.target),
     condition: cutsEachNode(aim) ? eachNodeCut : conditionFor(expectationOf(aim)),
     effect: effectOf(aim),
@@ -98,6 +110,7 @@ async function cutShape(context: ScriptContext<PartitionShapeName>): Promise<voi
   const stallSeconds = shape === 'deaf-leader' ? (environment.stallSecondsMax ?? 0) : 0;
   const expectation = expectationOf(context);
   if (expectation) await outlastLeader(controls, role, expectation, fault);
+  else if (environment.views) await until.reaction();
   else await until.elapsed(timings.outageSeconds(role) + stallSeconds);
   await cluster.heal('partition');
 }
@@ -114,6 +127,7 @@ async function cutEachNode({ cluster, until, controls, role }: ScriptContext): P
   for (const node of turns) {
     const aim = { ...scope, ...backingOf(role), order: leaderFirst({ order, leader: node }) };
     await cluster.inject('partition', { shape: 'one', mode: 'blackhole', ...aim });
+    if (controls.environment.views) await until.reaction();
     if ((await requireWritesWithout(controls, role, node)) > 0) replaced.push(node);
     if (role.servesClients) await awaitRequestsAt(controls, node);
     await cluster.heal('partition');
@@ -122,6 +136,7 @@ async function cutEachNode({ cluster, until, controls, role }: ScriptContext): P
     // majority, and the system would be blamed for it.
     if (node !== turns.at(-1)) await until.recovered();
   }
+  if (controls.traffic.writes === 0) return controls.observe('each node was cut off');
   const without = replaced.length === 0 ? 'none of them' : replaced.toSorted().join(', ');
   controls.observe(`each node was cut off; writes went on without ${without}`);
 }

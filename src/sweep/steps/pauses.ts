@@ -8,6 +8,12 @@ const expectationOf = ({ role, target, failsOver }: StepAim): Expectation | unde
 
 export const pauses = defineStep({
   name: 'pause',
+  manual: {
+    ids: ['pause:majority'],
+    what: 'The nodes freeze, and later resume',
+    condition:
+      'for the `leader`, a new leader accepts a write, and after that a client still asks the old one',
+  },
   family: 'pauses',
   target: among(['leader', 'all', 'majority', 'follower']),
   group: 'nodes',

@@ -7,6 +7,7 @@ import { actionSteps } from './actions.ts';
 import { boundedReads } from './bounded-reads.ts';
 import { catchUps } from './catch-up.ts';
 import { clockJumps } from './clocks.ts';
+import { composedSteps } from './composed/steps.ts';
 import { fullDisk } from './crashes/full-disk.ts';
 import { killAndPowerLoss, killReadAndPowerLoss } from './crashes/kill-and-power-loss.ts';
 import { crashesInRecovery, crashesOfMany, crashesOfOne } from './crashes/plain-crashes.ts';
@@ -21,6 +22,7 @@ import { doubleLag, unequalLag } from './elections/unequal-lag.ts';
 import { voterRestart } from './elections/voter-restart.ts';
 import { imageSteps } from './images/steps.ts';
 import { clientCuts, flakyLinks, lostReplies, slowLinks } from './link-faults.ts';
+import { longPartition } from './long-partition.ts';
 import { membershipScenarios } from './membership/scenarios.ts';
 import { newAddresses, unresolvedNames } from './name-steps.ts';
 import { partitions } from './partitions.ts';
@@ -42,6 +44,7 @@ export const clusterSteps: readonly StepDefinition[] = [
   // These two measure the failovers that later faults must outlast.
   ...crashesOfOne,
   partitions,
+  longPartition,
   ...holderSteps,
   ...eventSteps,
   ...crashesOfMany,
@@ -72,6 +75,7 @@ export const clusterSteps: readonly StepDefinition[] = [
   ...crashesInRecovery,
   ...successions,
   ...catchUps,
+  composedSteps,
   outages,
   writeDuringSync,
   quietPowerLoss,

@@ -6,6 +6,10 @@ import { isJoint, survivesOneLoss } from '../planner/system.ts';
 
 export const restarts = defineStep({
   name: 'restart',
+  manual: {
+    ids: ['restart:all'],
+    what: 'The nodes are shut down gracefully and restarted, one at a time',
+  },
   family: 'restarts',
   target: 'all',
   group: 'clocks, restart',
@@ -24,6 +28,10 @@ export const restarts = defineStep({
  */
 export const restartsInTurn = defineStep({
   name: 'restart-in-turn',
+  manual: {
+    ids: ['restart-in-turn:one'],
+    what: "Like `restart:all`, but the cluster recovers and is audited before the next node stops. It replaces that step under `durability: 'minority-kill'`",
+  },
   family: 'restarts',
   target: 'one',
   group: 'clocks, restart',
@@ -45,6 +53,12 @@ export const restartsInTurn = defineStep({
 /** The nodes stay at the next version, because `next` does not promise a way back. */
 export const upgrades = defineStep({
   name: 'upgrade',
+  manual: {
+    ids: ['upgrade:all'],
+    what: 'If the system declares a `next` version, one node after the other is killed and started with it. This step is the last',
+    condition: 'a write is accepted when every node runs the next version',
+    page: 'docs/reference/faults.md#a-rolling-upgrade',
+  },
   target: 'all',
   group: 'versions',
   columns: 'faults',

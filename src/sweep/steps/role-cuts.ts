@@ -19,11 +19,13 @@ import {
 interface RoleCut extends Omit<StepAim<'one' | 'all'>, 'failsOver'> {
   readonly from: readonly RoleNodes[];
 }
+import { partitionManual } from './partitions.ts';
 
 const group = 'cuts between roles';
 
 export const roleCuts: StepDefinition = {
   name: 'partition',
+  manuals: [partitionManual],
   family: group,
   nemeses: ['partition'],
   steps: (system) =>

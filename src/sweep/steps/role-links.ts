@@ -36,7 +36,7 @@ export const timedStep = (
   run: (controls) => controls.underFault(fault),
 });
 
-interface LinkStep extends Pick<StepDefinition, 'name' | 'family'> {
+interface LinkStep extends Pick<StepDefinition, 'name' | 'family' | 'manuals'> {
   readonly nemesis: NemesisName;
   readonly links: (system: SweptSystem) => readonly UsedLink[];
   readonly fault: (link: UsedLink, system: SweptSystem) => Omit<TimedFault, 'family'>;
@@ -46,6 +46,7 @@ interface LinkStep extends Pick<StepDefinition, 'name' | 'family'> {
 export const defineLinkStep = ({
   name,
   family,
+  manuals,
   nemesis,
   links,
   fault,
@@ -53,6 +54,7 @@ export const defineLinkStep = ({
 }: LinkStep): StepDefinition => ({
   name,
   family,
+  manuals,
   nemeses: [nemesis],
   steps: (system) =>
     links(system).map((link) =>
@@ -128,6 +130,14 @@ const everyLinkOf = (system: SweptSystem): UsedLink[] => [
 
 export const lostRoleReplies = defineLinkStep({
   name: 'lost-reply',
+  manuals: [
+    {
+      table: 'services',
+      ids: ['lost-reply:CALLER:CALLEE'],
+      what: 'CALLEE executes the requests of CALLER, but some replies are lost, especially those to commits',
+      page: 'docs/reference/faults.md#lost-replies',
+    },
+  ],
   family: 'lost replies',
   nemesis: 'lost-reply',
   links: everyLinkOf,
@@ -151,6 +161,13 @@ export const lostRoleReplies = defineLinkStep({
 
 export const slowRoleLinks = defineLinkStep({
   name: 'slow',
+  manuals: [
+    {
+      table: 'services',
+      ids: ['slow:CALLER:CALLEE'],
+      what: 'A round trip from CALLER to CALLEE takes about a second',
+    },
+  ],
   family: 'slow links',
   nemesis: 'slow-link',
   links: everyLinkOf,
@@ -161,6 +178,13 @@ export const slowRoleLinks = defineLinkStep({
 /** A kill would not do: its link would still accept connections, which resets drivers' retries. */
 export const outages: StepDefinition = {
   name: 'outage',
+  manuals: [
+    {
+      table: 'services',
+      ids: ['outage:ROLE'],
+      what: 'ROLE refuses connections for 30 s, which outlasts the retries of most drivers. In a service, it begins while that is idle',
+    },
+  ],
   family: 'outages',
   nemeses: ['partition'],
   steps(system) {

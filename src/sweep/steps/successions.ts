@@ -10,6 +10,11 @@ import { aimAt } from './node-targets.ts';
 
 const common = {
   family: 'successions',
+  manual: {
+    ids: ['kill-successor:leader', 'succession:leader'],
+    what: 'The leader is replaced, and just after its election the successor is killed, or in `succession` cut off',
+    condition: 'the fault hits a second leader',
+  },
   target: 'leader',
   group: 'elections',
   columns: 'faults',

@@ -4,12 +4,14 @@
  * With `TORN_STATUS=1` these come only from a `status` that mixes two replies.
  * With `REVISIONS=1` a digest's index counts the node's writes, and old digests are kept.
  * `CHECKSUMS=1` gives the journal checksums, and declares that damaged disks are survived.
+ * `SNAPSHOTS=1` compacts the log, and `DURABILITY` declares that promise.
  */
 import {
   type Address,
   defineConfig,
   defineSystem,
   fail,
+  type Promises,
   type ReportedState,
   type ReportedStatus,
   SessionError,
@@ -20,6 +22,7 @@ import { post } from '../shared/client.ts';
 import { bugs, readModes } from './settings.ts';
 
 const { ONE_PORT, NO_STATUS, PATTERNS, TORN_STATUS, REVISIONS, CHECKSUMS = '' } = process.env;
+const { SNAPSHOTS = '', DURABILITY } = process.env;
 
 async function status(
   { host, port }: Address,
@@ -28,6 +31,12 @@ async function status(
   const path = REVISIONS ? `/revisions/${digest?.index ?? Infinity}` : '/';
   const response = await fetch(`http://${host}:${port}${path}`, { signal });
   const reported = (await response.json()) as Required<ReportedStatus>;
+  if (SNAPSHOTS)
+    return {
+      leader: reported.leader,
+      generation: reported.generation,
+      highWaterMark: reported.highWaterMark,
+    };
   return PATTERNS ? reported : { leader: reported.leader, generation: reported.generation };
 }
 
@@ -56,6 +65,7 @@ const raft = defineSystem({
     PEER_PORT: ONE_PORT ? '8080' : '9000',
     DATA: dataFolder,
     CHECKSUMS,
+    SNAPSHOTS,
     BUG: options['bug'] ?? '',
     READS: options['reads'] ?? '',
     BOOT_SECONDS: options['boot-seconds'] ?? '0',
@@ -71,6 +81,14 @@ const raft = defineSystem({
   ...(process.env['FAILOVER'] && {
     promises: { failover: { seconds: Number(process.env['FAILOVER']) } },
   }),
+  ...(SNAPSHOTS && {
+    events: {
+      'snapshot-taken': { log: 'took a snapshot' },
+      'snapshot-installed': { log: 'installed a snapshot' },
+    },
+    promises: { catchUp: true },
+  }),
+  ...(DURABILITY && { promises: { durability: DURABILITY as Promises['durability'] & string } }),
   offers: ['get', 'put'],
   connect(home, { options: { clients = 'follow' }, nodes }) {
     const addresses = clients === 'search' ? [home, ...Object.values(nodes)] : [home];

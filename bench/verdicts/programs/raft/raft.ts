@@ -1,6 +1,6 @@
 /**
- * Raft's elections and log replication, without snapshots or changes of membership. A leader that
- * is cut off keeps leading until it sees a later term.
+ * Raft's elections and log replication, without changes of membership. A leader that is cut off
+ * keeps leading until it sees a later term.
  */
 import { randomInt } from 'node:crypto';
 import { ResendCache } from './resend-cache.ts';
@@ -11,7 +11,8 @@ import {
   matchesPrevious,
   mayCommitByCount,
 } from './safety-rules.ts';
-import { bug, peers, readMode, self } from './settings.ts';
+import { bug, peers, readMode, self, takesSnapshots } from './settings.ts';
+import type { Snapshot } from './snapshots.ts';
 import type { Command, Storage } from './storage.ts';
 import {
   type Append,
@@ -25,6 +26,8 @@ import {
 
 export interface StateMachine {
   apply(command: Command, index: number): void;
+  save(): Snapshot['values'];
+  restore(values: Snapshot['values']): void;
   /** Commands that were submitted in the old term may never be applied. */
   termEnded(): void;
 }
@@ -40,6 +43,9 @@ const electionMsMin = 700;
 const batchLengthMax = 64;
 /** Shorter than `electionMsMin`, for which a follower supports no other candidate. */
 const leaseMs = 500;
+const snapshotInterval = 100;
+/** A follower that lacks older entries than these before the snapshot is sent that. */
+const trailingEntries = 80;
 
 const isMajority = (count: number): boolean => count > (peers.length + 1) / 2;
 
@@ -57,10 +63,15 @@ export class Raft {
   #leaderContactAtMs = performance.now();
   #ticks = 0;
   #hasLagged = false;
+  #hasStaleTail = false;
+  readonly #isRestless: boolean;
 
   constructor(storage: Storage, machine: StateMachine) {
     this.#storage = storage;
     this.#machine = machine;
+    this.#commitIndex = Math.max(storage.snapshot.index, storage.base);
+    machine.restore(storage.snapshot.values);
+    this.#isRestless = bug === 'restless-after-restart' && storage.term > 0;
     this.#postponeElection();
     setInterval(() => this.#tick(), heartbeatMs);
   }
@@ -94,6 +105,7 @@ export class Raft {
     if (message.type === 'campaign') return this.#onCampaign(from, message);
     if (message.type === 'vote') return this.#onVote(from);
     if (message.type === 'append') return this.#onAppend(from, message);
+    if (message.type === 'snapshot') return this.#onSnapshot(from, message.snapshot);
     if (this.leader !== self) return;
     if (message.type === 'stored') return this.#onStored(from, message);
     if (message.type === 'refused') return this.#onRefused(from, message.index);
@@ -102,7 +114,9 @@ export class Raft {
 
   #tick(): void {
     this.#ticks += 1;
-    if (this.leader === self) for (const peer of peers) this.#replicate(peer);
+    // The bug: the timer of the start is never cancelled, so the node stands again and again.
+    if (this.#isRestless && this.#ticks % 12 === 0) this.#campaign();
+    else if (this.leader === self) for (const peer of peers) this.#replicate(peer);
     else if (this.#trustsLeader()) this.#postponeElection();
     else if (performance.now() >= this.#electionAtMs) this.#campaign();
   }
@@ -161,6 +175,11 @@ export class Raft {
     const { log } = this.#storage;
     const follower = this.#followers.get(peer)!;
     const index = follower.nextIndex;
+    const { snapshot, base } = this.#storage;
+    if (index <= Math.max(base, snapshot.index - trailingEntries)) {
+      follower.nextIndex = snapshot.index + 1;
+      return this.#send(peer, { type: 'snapshot', snapshot });
+    }
     const entries = this.#cache.lookUp(log.slice(index, index + batchLengthMax));
     follower.nextIndex += entries.length;
     const previousTerm = log[index - 1]!.term;
@@ -177,13 +196,12 @@ export class Raft {
   #onAppend(from: string, append: Append): void {
     const { index, entries, commitIndex, sentAtMs } = append;
     const { log } = this.#storage;
-    this.leader = from;
-    this.#votes = undefined;
-    this.#postponeElection();
-    this.#leaderContactAtMs = performance.now();
+    this.#follow(from);
+    if (index <= this.#storage.base)
+      return this.#send(from, { type: 'stored', index: this.#storage.base, sentAtMs });
     // The bug: before the consistency check, the log may still end with a deposed leader's entries.
     if (bug === 'commits-unmatched') this.#commit(Math.min(commitIndex, log.length - 1));
-    if (!matchesPrevious(append, log)) {
+    if (!matchesPrevious(append, log) || this.#hasStaleTail) {
       this.#cache.beginCatchUp();
       this.#hasLagged ||= log.length > batchLengthMax;
       const retryIndex = Math.max(1, Math.min(index - batchLengthMax / 2, log.length));
@@ -191,13 +209,38 @@ export class Raft {
     }
     this.#cache.add(entries);
     const firstNew = firstNewOffset(append, log);
+    // The bug: the leader has synced them, which is taken to be enough.
+    const skipsSync = bug === 'followers-skip-sync';
     if (firstNew >= 0)
-      this.#storage.save({ index: index + firstNew, entries: entries.slice(firstNew) });
+      this.#storage.save({ index: index + firstNew, entries: entries.slice(firstNew) }, skipsSync);
     const lastIndex = index + entries.length - 1;
     // The bug: a follower that has had to catch up stores entries, but no longer applies them.
     if (bug !== 'stops-applying' || !this.#hasLagged)
       this.#commit(Math.min(commitIndex, lastIndex));
     this.#send(from, { type: 'stored', index: lastIndex, sentAtMs });
+  }
+
+  #onSnapshot(from: string, snapshot: Snapshot): void {
+    const { index, term, values } = snapshot;
+    const { log } = this.#storage;
+    this.#follow(from);
+    if (index > this.#commitIndex) {
+      // The bug: appends are still compared with the last entry of the discarded tail.
+      this.#hasStaleTail ||=
+        bug === 'remembers-tail' && index < log.length && log[index]!.term !== term;
+      this.#storage.saveSnapshot(snapshot, true);
+      this.#machine.restore(values);
+      this.#commitIndex = index;
+      console.log(`installed a snapshot at ${index}`);
+    }
+    this.#send(from, { type: 'stored', index, sentAtMs: 0 });
+  }
+
+  #follow(leader: string): void {
+    this.leader = leader;
+    this.#votes = undefined;
+    this.#postponeElection();
+    this.#leaderContactAtMs = performance.now();
   }
 
   #onRefused(from: string, index: number): void {
@@ -223,9 +266,19 @@ export class Raft {
       this.#machine.apply(command, this.#commitIndex);
       origins.add(command.origin);
     }
+    if (takesSnapshots) this.#takeSnapshotIfDue();
     if (this.leader !== self) return;
     // The clients of a follower need not wait for the next heartbeat.
     for (const peer of peers) if (origins.has(peer)) this.#replicate(peer);
+  }
+
+  #takeSnapshotIfDue(): void {
+    const index = this.#commitIndex;
+    const { snapshot, log } = this.#storage;
+    if (index < snapshot.index + snapshotInterval) return;
+    const values = this.#machine.save();
+    this.#storage.saveSnapshot({ index, term: log[index]!.term, values }, false);
+    console.log(`took a snapshot at ${index}`);
   }
 
   #isBoundByLease(): boolean {

@@ -28,6 +28,11 @@ const raft = new Raft(storage, {
     waiting.get(id)?.(200, state.get(key));
     waiting.delete(id);
   },
+  save: () => state.values,
+  // Keys are never deleted, so a snapshot has all that this node has.
+  restore(values) {
+    for (const [key, value] of values) state.set(key, value);
+  },
   termEnded() {
     for (const reply of waiting.values()) reply(504, 'the term has ended');
     waiting.clear();

@@ -21,6 +21,10 @@ export const bugs = [
   'never-fails-over',
   'stops-applying',
   'trusts-connection',
+  'followers-skip-sync',
+  'install-not-saved',
+  'remembers-tail',
+  'restless-after-restart',
 ] as const;
 
 /** All are linearizable but `stale`, which reads any node's memory by design. */
@@ -31,6 +35,7 @@ const { NODE = '', MEMBERS = '', BUG, READS, PEER_PORT } = process.env;
 export const self = NODE;
 export const peers = MEMBERS.split(',').filter((member) => member !== self);
 export const peerPort = Number(PEER_PORT);
+export const takesSnapshots = Boolean(process.env['SNAPSHOTS']);
 export const bug = bugs.find((name) => name === BUG);
 const defaultReadMode = bug === 'lease-counts-ticks' ? 'lease' : 'leader';
 export const readMode = readModes.find((name) => name === READS) ?? defaultReadMode;

@@ -18,6 +18,10 @@ export class State {
     this.#digestsByRevision.push(this.digest);
   }
 
+  get values(): [string, Value][] {
+    return [...this.#values];
+  }
+
   /** The state after this many writes, or the latest one. */
   atRevision(revision: number): ReportedState {
     const index = Math.min(revision, this.#digestsByRevision.length - 1);

@@ -6,6 +6,7 @@ import type { Server } from 'node:http';
 import { connect, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { peerPort } from './settings.ts';
+import type { Snapshot } from './snapshots.ts';
 import type { Command, Entry } from './storage.ts';
 
 export interface Campaign {
@@ -36,6 +37,7 @@ export type Body =
   | Stored
   | { readonly type: 'vote' | 'outdated' }
   | { readonly type: 'refused'; readonly index: number }
+  | { readonly type: 'snapshot'; readonly snapshot: Snapshot }
   | { readonly type: 'forward'; readonly command: Command };
 
 export type Message = Body & { readonly from: string; readonly term: number };

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 export interface Journal<Item> {
   /** What the file held when it was opened. */
   readonly records: readonly Item[];
-  /** The record is durable when this returns. An I/O error ends the process. */
-  append(record: Item): void;
+  /** The record is durable when this returns, unless `skipsSync`. An I/O error ends the process. */
+  append(record: Item, skipsSync?: boolean): void;
 }
 
 export function openJournal<Item>(name = 'journal'): Journal<Item> {
@@ -29,10 +29,10 @@ export function openJournal<Item>(name = 'journal'): Journal<Item> {
   syncFolder(folder);
   return {
     records,
-    append(record) {
+    append(record, skipsSync = false) {
       try {
         fs.appendFileSync(file, `${JSON.stringify(record)}\n`);
-        fs.fsyncSync(file);
+        if (!skipsSync) fs.fsyncSync(file);
       } catch (error) {
         // A caller that went on would append behind a gap, at which the next start stops reading.
         console.error(error);
@@ -42,7 +42,7 @@ export function openJournal<Item>(name = 'journal'): Journal<Item> {
   };
 }
 
-function syncFolder(path: string): void {
+export function syncFolder(path: string): void {
   const folder = fs.openSync(path, 'r');
   fs.fsyncSync(folder);
   fs.closeSync(folder);

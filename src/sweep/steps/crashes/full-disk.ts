@@ -13,6 +13,10 @@ const laterWrites = { count: 5, seconds: 1 };
 export const fullDisk = defineStep({
   ...wholeRoleCrash,
   name: 'disk-full',
+  manual: {
+    what: 'The disks [fill up](docs/reference/disks.md#a-full-disk), get space again, and the nodes are killed',
+    page: 'docs/reference/disks.md#a-full-disk',
+  },
   group: 'full disks',
   condition: 'a file cannot grow',
   faults: [{ family: 'disk-full' }, { family: 'kill' }],

@@ -21,6 +21,9 @@ const keysMax = 32;
 export const killAndPowerLoss = defineStep({
   ...wholeRoleCrash,
   name: 'kill+power-loss',
+  manual: {
+    what: 'The nodes are killed before a sync, restart and accept a few writes, and then lose power. This finds a recovery that takes cached data for durable',
+  },
   condition: 'the power fails soon after the recovery from a kill',
   faults,
   optionalFaults: ['crash-point'],
@@ -37,6 +40,10 @@ export const killAndPowerLoss = defineStep({
 export const killReadAndPowerLoss = defineStep({
   ...wholeRoleCrash,
   name: 'kill+read+power-loss',
+  manual: {
+    what: 'The nodes are killed before a sync, clients read the interrupted writes, and the power fails before any further write. It needs `--depth all`',
+    page: 'docs/reference/disks.md#steps-at-points',
+  },
   condition: 'interrupted writes are read between a kill and a power loss',
   faults,
   optionalFaults: ['crash-point'],

@@ -16,6 +16,9 @@ const quietSeconds = { real: [0.05, 1.5, 1.5], virtual: [0.05, 1.5] };
 export const quietPowerLoss = defineStep({
   ...wholeRoleCrash,
   name: 'quiet-power-loss',
+  manual: {
+    what: 'The clients stop, so that no later sync covers their last write. The power fails at once, and in two further rounds (one in the simulator) after an idle period',
+  },
   condition: 'the power fails while no write is open',
   faults: [{ family: 'power-loss', target: 'all' }],
   async run({ until, controls, role }) {

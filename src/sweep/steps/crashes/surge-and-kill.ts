@@ -18,6 +18,9 @@ const surgeSeconds = {
 export const surgeAndKill = defineStep({
   ...wholeRoleCrash,
   name: 'surge+kill',
+  manual: {
+    what: 'A surge of 6 to 15 seconds triggers compactions that other steps are too short for, and then the nodes are killed. It has 1,000 operations a second, or 300 once the declared events have recurred',
+  },
   condition: 'the nodes are killed after a long surge',
   faults: [{ family: 'kill', target: 'all' }],
   // It shows how often the load reaches its points.

@@ -24,6 +24,10 @@ const pollMs = 2;
 
 export const writeDuringSync = defineStep({
   name: 'write-during-sync',
+  manual: {
+    what: 'The power fails after the nodes have acknowledged [a write that arrived during a sync](docs/reference/disks.md#syncs-and-file-features)',
+    page: 'docs/reference/disks.md#syncs-and-file-features',
+  },
   target: 'all',
   group: 'disks',
   condition: 'writes arrive during a sync, and the power fails when one is acknowledged',

@@ -1,12 +1,13 @@
-/** Finds the kinds of files that a role's nodes have, and selects those with the most data. */
+/** Finds the kinds of files that a role's nodes have, and selects the largest and the smallest. */
 import { eachFile } from '../../../core/model/sweep.ts';
 import type { StepEnvironment } from '../../environment.ts';
 import { selectRunnable } from '../../planner/obstacles.ts';
+import { interleaved } from '../../planner/order.ts';
 import type { SweptSystem } from '../../planner/system.ts';
 import { untriedStep, type StepSpec } from '../../step-spec.ts';
 import type { SelectedSteps, Step } from '../../step.ts';
 
-const kindsByDepth = { first: 1, reduced: 5, all: Infinity };
+const kindsByDepth = { first: 1, reduced: 12, all: Infinity };
 /** The copy of a disk is in memory. */
 const diskMegabytesMax = 1024;
 
@@ -31,11 +32,13 @@ export async function stepsForEachFile(
   const patterns = new Set(largestFirst.map(({ pattern }) => pattern));
   // A file of this name would be expanded without end.
   patterns.delete(eachFile);
-  const all = Array.from(patterns, stepFor);
+  // Small files hold votes, manifests and checksums, and are often read without any check.
+  const bothEnds = new Set(interleaved([[...patterns], [...patterns].toReversed()]));
+  const all = Array.from(bothEnds, stepFor);
   const { steps, notTried } = selectRunnable(all, cluster);
   const left = steps.length - kindsByDepth[depth];
   if (left <= 0) return { steps, notTried };
-  const label = `${fault} in the smallest ${left} of ${steps.length} kinds of files`;
+  const label = `${fault} in ${left} of ${steps.length} kinds of files`;
   return {
     steps: steps.slice(0, -left),
     notTried: [

@@ -36,6 +36,10 @@ const common = (name: SurvivableDamage) =>
 export const damageScenarios: readonly StepDefinition[] = [
   defineStep({
     ...common('empty-disk'),
+    manual: {
+      what: 'A node restarts on an empty disk, if the system declares that it `survives` that',
+      page: 'docs/reference/disks.md#steps-that-damage-a-disk',
+    },
     target: 'one',
     condition: 'a node is started on an empty disk',
     faults: [killOfOne],
@@ -53,6 +57,11 @@ function fileSteps(name: FileDamageName): StepDefinition {
   const ofFiles: RoleStep = {
     ...common(name),
     target: eachFile,
+    manual: {
+      ids: ['flipped-bit:FILES', 'truncated-file:FILES', 'removed-file:FILES'],
+      what: 'One node restarts with [that damage](docs/reference/disks.md#steps-that-damage-a-disk) to FILES, if the system declares that it `survives` that',
+      page: 'docs/reference/disks.md#steps-that-damage-a-disk',
+    },
     condition: 'a node is started on a damaged file',
     faults: [{ family: 'disk-damage', target: 'one' }, killOfOne],
     seconds: 30,

@@ -17,6 +17,9 @@ export interface ElectionScript extends Pick<
   RoleStep,
   'name' | 'group' | 'condition' | 'optionalFaults' | 'seconds'
 > {
+  /** For the manual: what happens, and a bug that it finds. */
+  readonly what: string;
+  readonly finds: string;
   /** If present, only a role that follows one of these gets the step. */
   readonly patterns?: readonly PatternName[];
   /** It finds out whether voters are loyal to their leader, or must know that. */
@@ -43,6 +46,7 @@ const linkFaults = [
 export const electionScenario = (script: ElectionScript): StepDefinition =>
   defineStep({
     name: script.name,
+    manual: manualOf(script),
     target: 'leader',
     retriesItself: true,
     seconds: script.seconds,
@@ -59,6 +63,9 @@ export const electionScenario = (script: ElectionScript): StepDefinition =>
     whyNot: (role, run) => whyNot(script, role, run),
     run: ({ controls, role }) => attemptInTurn(script, controls, role),
   });
+
+const manualOf = ({ what, finds, patterns }: ElectionScript): RoleStep['manual'] =>
+  patterns ? { table: 'patterns', patterns, what, finds } : { table: 'elections', what, finds };
 
 function whyNot(
   { needs = {} }: ElectionScript,

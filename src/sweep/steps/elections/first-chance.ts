@@ -13,6 +13,8 @@ const strandedWrites = { wanted: 12, min: 3 };
 
 export const longerLog = electionScenario({
   name: 'longer-log',
+  what: 'A leader logs writes while it is cut off, and misses an election. It then gets the first chance to be elected',
+  finds: 'voters compare only the lengths of logs; conflicting entries are kept or applied',
   group: 'logs',
   condition: 'an old leader returns with a longer, uncommitted log, and may be elected first',
   attemptsMax: 2,
@@ -33,6 +35,8 @@ export const longerLog = electionScenario({
 
 export const shorterLog = electionScenario({
   name: 'shorter-log',
+  what: 'A follower misses the last writes, and then gets the first chance to be elected',
+  finds: "voters ignore the length of the candidate's log",
   concernsLoyalty: true,
   group: 'logs',
   condition: 'a follower that has missed the last writes may be elected first',

@@ -17,6 +17,8 @@ const deliverySeconds = 0.25;
  */
 export const staleLease = electionScenario({
   name: 'stale-lease',
+  what: 'A leader is paused and its messages are held back. After an election it wakes up to waiting reads, and then the messages arrive',
+  finds: "a pause extends the leader's lease; outdated responses confirm a read",
   group: 'votes',
   condition: 'a leader wakes to reads after an election, and its old messages arrive',
   faults: [{ family: 'pause', target: 'leader' }],
@@ -50,6 +52,8 @@ export const staleLease = electionScenario({
  */
 export const lateAppends = electionScenario({
   name: 'late-appends',
+  what: "An old leader's entries reach its followers after its successor has committed other entries",
+  finds: 'followers obey an old leader',
   group: 'votes',
   condition: "an old leader's writes arrive after its successor has committed others",
   attemptsMax: 2,
@@ -75,6 +79,8 @@ export const lateAppends = electionScenario({
 /** A candidate gets its votes when it stands in a later generation, and has missed writes. */
 export const lateVotes = electionScenario({
   name: 'late-votes',
+  what: 'A candidate receives its votes when it already stands in a later generation',
+  finds: 'a candidate counts old votes',
   group: 'votes',
   condition: 'votes reach a candidate in a later generation',
   needs: { generations: true },

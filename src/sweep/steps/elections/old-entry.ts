@@ -45,6 +45,8 @@ interface Return {
 
 export const oldEntry = electionScenario({
   name: 'old-entry',
+  what: 'A former leader is elected again and replicates its old entries. A rival with a newer entry then replaces it, as in figure 8 of the Raft paper',
+  finds: 'a leader commits an entry of an older generation by counting its copies',
   group: 'logs',
   condition: "an older generation's entry reaches a majority before any of the new one",
   faults: [{ family: 'kill', target: 'follower' }],

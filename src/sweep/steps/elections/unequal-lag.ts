@@ -14,6 +14,8 @@ const writes = 3;
 
 export const unequalLag = electionScenario({
   name: 'unequal-lag',
+  what: 'Two followers fall behind by different amounts. The one that is less behind catches up and leads, and then the other does',
+  finds: 'a node leaves a gap when it passes on entries that it has just received',
   group: 'logs',
   condition: 'two followers lag unequally, and then each leads',
   needs: { oddNodes: true },
@@ -23,6 +25,8 @@ export const unequalLag = electionScenario({
 
 export const doubleLag = electionScenario({
   name: 'double-lag',
+  what: 'Two followers fall behind as in `unequal-lag`, and writes are acknowledged while both are away. It needs 5 nodes',
+  finds: 'a node leaves a gap in the entries that it passes on, as in ZOOKEEPER-4925',
   group: 'logs',
   condition: 'two followers miss the same acknowledged writes, and then each leads',
   needs: { nodesMin: 5, oddNodes: true },

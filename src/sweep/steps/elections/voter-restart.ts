@@ -30,6 +30,8 @@ function headStartOf({ controls }: Stage, attempt: number): number {
 
 export const voterRestart = electionScenario({
   name: 'voter-restart',
+  what: 'A node votes, and is killed before it hears from the winner. After its restart, another candidate of the same generation asks for its vote',
+  finds: 'the vote or the generation is not stored on disk',
   group: 'votes',
   condition: 'a voter restarts between two candidates of one generation',
   faults: ['leader', 'follower', 'majority'].map((target) => ({ family: 'kill', target })),

@@ -21,6 +21,13 @@ const afterStartSeconds = 0.5;
 
 export const imageSteps: StepDefinition = {
   name: crashImages,
+  manuals: [
+    {
+      ids: ['crash-images:SOURCE'],
+      what: 'The disks save [images](docs/reference/disks.md#crash-images) of what a power loss would leave at each point that SOURCE leads to. dsp starts the nodes on those at the end',
+      page: 'docs/reference/disks.md#crash-images',
+    },
+  ],
   family,
   nemeses: ['crash-point', ...crashKinds, 'restart', 'pause', 'partition', 'slow-disk'],
   steps(system, earlier) {

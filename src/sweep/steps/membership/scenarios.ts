@@ -40,6 +40,11 @@ export const membershipScenarios: readonly StepDefinition[] = [
   defineStep({
     ...common,
     target: 'follower',
+    manual: {
+      table: 'membership',
+      what: 'A follower is cut off and removed, and the leader is killed. dsp then asks to add the follower again, and kills the leader once more',
+      finds: 'a restart forgets a change of members',
+    },
     condition: 'a follower is removed while it is cut off, and then the leader is killed',
     faults: [{ family: 'partition', target: 'one' }, ...killsAfterRemoval],
     run: ({ controls, role }) => new ChangeStep(controls, role).run(replaceFollower),
@@ -47,6 +52,11 @@ export const membershipScenarios: readonly StepDefinition[] = [
   defineStep({
     ...common,
     target: 'leader',
+    manual: {
+      table: 'membership',
+      what: 'A leader is cut off and asked to remove all other members. It is then replaced and killed. If it refuses, the step counts only if it still claims to lead and `remove` has worked before',
+      finds: 'a leader becomes its own majority; a change is not rolled back with the log',
+    },
     condition: 'a leader that is cut off is asked to remove the others, replaced and killed',
     faults: [
       { family: 'partition', target: 'leader-alone' },
@@ -57,6 +67,11 @@ export const membershipScenarios: readonly StepDefinition[] = [
   defineStep({
     ...common,
     target: 'minority',
+    manual: {
+      table: 'membership',
+      what: 'Two nodes are removed without their knowledge, and cut off together with a third, while the other two accept a write. It needs five nodes that keep their disks',
+      finds: 'removed nodes still count towards a majority',
+    },
     condition: 'a write is accepted while two removed nodes are cut off with a minority',
     faults: [{ family: 'partition', target: 'leader-in-minority' }, ...killsAfterRemoval],
     whyNot(role, run) {

@@ -17,6 +17,8 @@ const delaySecondsMax = 0.2;
 
 export const earlyRead = electionScenario({
   name: 'early-read',
+  what: 'Just after its election, a leader is asked for the last writes of its predecessor',
+  finds: 'a leader serves reads before its first commit',
   group: 'deposed',
   patterns: ['high-water-mark', 'paxos'],
   condition: "a leader is asked for its predecessor's last writes as soon as it is elected",

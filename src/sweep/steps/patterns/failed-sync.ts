@@ -14,6 +14,12 @@ const writingSeconds = 0.5;
 
 export const failedSync = defineStep({
   name: 'failed-sync',
+  manual: {
+    table: 'patterns',
+    patterns: ['write-ahead-log', 'segmented-log'],
+    what: 'On each node in turn, one sync fails, and the node later restarts',
+    finds: 'a node retries `fsync`, although Linux has dropped the data',
+  },
   target: 'one',
   group: 'disks',
   condition: 'a node restarts after one of its syncs has failed',

@@ -15,6 +15,12 @@ const roundsMax = 12;
 
 export const flippedBit = defineStep({
   name: 'flipped-bit',
+  manual: {
+    table: 'patterns',
+    patterns: ['write-ahead-log', 'segmented-log', 'gossip-dissemination'],
+    what: 'All nodes restart with a flipped bit in their data, up to 12 times. They may refuse to run until dsp flips it back',
+    finds: 'checksums are missing; damage is mistaken for a torn write',
+  },
   target: 'all',
   group: 'disks',
   condition: 'the nodes are started on damaged files',

@@ -13,6 +13,12 @@ import { patternsOfFamily } from './families.ts';
 
 export const leave = defineStep({
   name: 'leave',
+  manual: {
+    table: 'patterns',
+    patterns: ['fixed-partitions', 'key-range-partitions', 'gossip-dissemination'],
+    what: 'A node leaves the cluster and returns. The client must offer `leave-cluster`',
+    finds: 'the place of a key depends on the number of nodes',
+  },
   target: 'one',
   group: 'ownership',
   condition: 'a write is accepted after a node has left the cluster',

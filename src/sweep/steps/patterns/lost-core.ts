@@ -17,6 +17,12 @@ const coreOf = (role: RoleNodes, withoutClients: readonly NodeId[] = []): readon
 
 export const lostCore = defineStep({
   name: 'lost-core',
+  manual: {
+    table: 'patterns',
+    patterns: ['consistent-core'],
+    what: 'Each data node is cut from the coordinating cluster for longer than its lease, but still reaches its peers and clients',
+    finds: 'a node acts on an outdated assignment',
+  },
   target: 'one',
   group: 'ownership',
   condition: 'a node is cut from the core alone, for longer than a lease',

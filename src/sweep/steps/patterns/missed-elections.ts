@@ -12,6 +12,8 @@ const deliverySeconds = 0.25;
 
 export const missedElections = electionScenario({
   name: 'missed-elections',
+  what: 'A follower is paused during two elections, and then receives the messages of the later one first. It needs 5 nodes',
+  finds: "a message's generation is checked when it arrives, but not when it is handled",
   group: 'deposed',
   patterns: ['generation-clock'],
   condition: 'a follower gets the messages of two elections in reverse order',

@@ -18,6 +18,12 @@ const roundsMax = 3;
 
 export const outlivedLease = defineStep({
   name: 'outlived-lease',
+  manual: {
+    table: 'patterns',
+    patterns: ['lease'],
+    what: "A leader is paused for longer than its clients' leases, and paused again once it is a follower",
+    finds: 'a deposed leader revokes leases',
+  },
   target: 'leader',
   group: 'deposed',
   condition: 'a leader is replaced while it is paused for longer than a lease',

@@ -18,6 +18,12 @@ const roundsMax = 2;
 
 export const partialWrite = defineStep({
   name: 'partial-write',
+  manual: {
+    table: 'patterns',
+    patterns: ['leaderless-quorum'],
+    what: 'A client reads from the only node that has synced a write. The next read goes to a quorum without that node',
+    finds: 'a read does not write the value back to a quorum',
+  },
   target: 'one',
   group: 'disks',
   condition: 'the only node that has synced a write is asked, and then a quorum without it',

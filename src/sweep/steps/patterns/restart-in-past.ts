@@ -9,6 +9,12 @@ import { follows } from './declared.ts';
 
 export const restartInPast = defineStep({
   name: 'restart-in-past',
+  manual: {
+    table: 'patterns',
+    patterns: ['hybrid-clock'],
+    what: 'One clock is a minute ahead, and is corrected while all nodes are down',
+    finds: 'timestamps go back after a restart',
+  },
   target: 'all',
   group: 'timestamps',
   condition: 'the nodes restart at an earlier date than a clock showed at their last writes',

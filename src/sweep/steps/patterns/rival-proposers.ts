@@ -15,6 +15,8 @@ const starAround = (centre: NodeId, nodes: NodeGroup): NodeGroup[] =>
 
 export const rivalProposers = electionScenario({
   name: 'rival-proposers',
+  what: 'A proposer wins without knowing of the previous winner. It needs 5 nodes',
+  finds: 'two proposers can choose the same ballot',
   group: 'deposed',
   patterns: ['paxos'],
   condition: 'a proposer wins without knowing of the one before it',

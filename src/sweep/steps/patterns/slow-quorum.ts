@@ -12,6 +12,8 @@ import { awaitDiskHit } from './disk-hits.ts';
 
 export const slowQuorum = electionScenario({
   name: 'slow-quorum',
+  what: 'A majority has slow disks, loses power just after some writes, and continues without the other nodes',
+  finds: 'a copy counts towards the quorum before it is synced',
   group: 'disks',
   patterns: ['high-water-mark', 'quorum'],
   condition: 'a majority with slow disks acknowledges writes, loses power, and continues alone',

@@ -15,6 +15,12 @@ const skewSeconds = 1;
 
 export const smallSkew = defineStep({
   name: 'small-skew',
+  manual: {
+    table: 'patterns',
+    patterns: ['clock-bound-wait'],
+    what: 'One clock is wrong by 50 to 450 ms',
+    finds: "a bound on the clock's error is assumed and never measured",
+  },
   target: 'one',
   group: 'timestamps',
   condition: 'clients ask a node whose clock is wrong by less than a second',

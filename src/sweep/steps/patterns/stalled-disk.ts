@@ -9,6 +9,12 @@ import { awaitDiskHit } from './disk-hits.ts';
 
 export const stalledDisk = defineStep({
   name: 'stalled-disk',
+  manual: {
+    table: 'patterns',
+    patterns: ['heartbeat'],
+    what: "A follower's syncs take longer than an election",
+    finds: 'heartbeats wait for the disk. The workload `detection` shows this',
+  },
   target: 'one',
   group: 'disks',
   condition: "a follower's sync takes longer than an election",

@@ -11,6 +11,12 @@ import { follows } from './declared.ts';
 
 export const unreachableLeader = defineStep({
   name: 'unreachable',
+  manual: {
+    table: 'patterns',
+    patterns: ['leader-and-followers', 'paxos'],
+    what: 'No peer can connect to the leader, while the connections that it opens still work. The system must set `stallSecondsMax`',
+    finds: 'a leader that can commit nothing never steps down',
+  },
   target: 'leader',
   group: 'deposed',
   condition: 'no peer can connect to the leader until writes resume, or the stall bound is over',

@@ -15,6 +15,9 @@ const writesWanted = 4;
 
 export const waitingWrites = electionScenario({
   name: 'waiting-writes',
+  what: 'A leader is cut off and replaced, and returns while its clients still wait for their writes',
+  finds:
+    'responses are matched to requests by log index alone. If waiting writes are sent again, only a system with compare-and-set shows this bug',
   group: 'deposed',
   patterns: ['request-waiting-list'],
   condition: 'a leader learns of its successor while its clients wait for writes',

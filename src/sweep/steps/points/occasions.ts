@@ -3,7 +3,7 @@ import { harshestState } from '../../../core/faults/point-states.ts';
 import type { StepControls } from '../../controls.ts';
 import { survivesOneLoss } from '../../planner/system.ts';
 import { prepareAction } from '../actions.ts';
-import { lagFollower } from '../catch-up.ts';
+import { lagFollower } from '../lag-follower.ts';
 import { nemesisSecondsMax } from '../node-faults.ts';
 import { firingInBackground, prepareLoad, type Trigger } from '../triggers.ts';
 import { crashAtPoint } from './crash-at-point.ts';

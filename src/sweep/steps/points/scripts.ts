@@ -10,6 +10,8 @@ import { pointSpecOf } from './point-spec.ts';
 
 export const pointSteps: StepDefinition = {
   name: 'POINT',
+  // `src/explain/steps/points.ts` parses their names.
+  manuals: [],
   family: 'points',
   nemeses: pointNemeses,
   steps: () => [],

@@ -35,6 +35,14 @@ const firstEventOf = ({ rule }: RuledNodes): string => eventsOfRule(rule)[0]!;
 
 const crashAfter: StepDefinition = {
   name: 'crash-after',
+  manuals: [
+    {
+      table: 'events',
+      ids: ['crash-after:RULE'],
+      what: 'A node that has just logged the first event of the rule RULE is cut off, and crashes once it is idle. Every second round takes all nodes that log that event',
+      finds: 'a promise or a vote is not on disk',
+    },
+  ],
   family: 'crashes after events',
   nemeses: ['kill', 'partition', 'slow-link'],
   steps: (system) =>
@@ -54,6 +62,14 @@ const crashAfter: StepDefinition = {
 
 const crashPartner: StepDefinition = {
   name: 'crash-partner',
+  manuals: [
+    {
+      table: 'events',
+      ids: ['crash-partner:RULE:ROLE'],
+      what: 'A node logs the first event of the rule RULE, and ROLE, which it talks to, crashes just after that. Without another role, its peers do',
+      finds: 'a coordinator forgets a transaction',
+    },
+  ],
   family: 'crashed partners',
   nemeses: ['kill', 'partition', 'slow-link'],
   steps: (system) =>
@@ -77,6 +93,15 @@ const crashPartner: StepDefinition = {
 
 const cutAfter: StepDefinition = {
   name: 'cut-after',
+  manuals: [
+    {
+      table: 'events',
+      ids: ['cut-after:RULE'],
+      what: 'Twelve short cuts and a long one each follow the first event of the rule RULE',
+      finds:
+        'a message is handled although the one before it was lost; a participant decides alone',
+    },
+  ],
   family: 'cuts after events',
   nemeses: ['partition', 'slow-link'],
   steps: (system) =>

@@ -4,7 +4,7 @@ import { hasSteps, type HolderRule } from '../../../core/model/event-rules.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import type { BasicFault } from '../../../run/sweeps/skipped-faults.ts';
 import type { SweptSystem } from '../../planner/system.ts';
-import type { Step, StepDefinition } from '../../step.ts';
+import type { Step, StepDefinition, StepManual } from '../../step.ts';
 import { ruleStep } from './rule-step.ts';
 import { type RuledNodes, ruledNodesOf } from './ruled-nodes.ts';
 import {
@@ -39,42 +39,59 @@ const faultAt = (family: string, role: RoleNodes | undefined, target = 'one'): B
 });
 
 const defineHolderSteps = (
-  name: string,
-  family: string,
-  nemeses: readonly string[],
+  fields: Pick<StepDefinition, 'name' | 'family' | 'nemeses' | 'manuals'>,
   stepsOf: (definition: StepDefinition, holders: Holders) => Step[],
 ): StepDefinition => {
   const definition: StepDefinition = {
-    name,
-    family,
-    nemeses,
+    ...fields,
     steps: (system) => holdersOf(system).flatMap((holders) => stepsOf(definition, holders)),
   };
   return definition;
 };
 
-const cutHolders = defineHolderSteps('cut-holder', 'cut holders', ['partition'], (own, holders) => {
-  const { roles, callees } = holders;
-  const faults = [faultAt('partition', roles[0])];
-  const fromAll = ruleStep(own, holders, {
-    faults,
-    condition: takeover,
-    seconds: 15,
-    hasFamilyPerRule: true,
-    run: cutFromAll,
-  });
-  // A holder that first asks its database for work acts only while it still reaches that.
-  const fromOne = (callees.length > 1 ? callees : []).map((partner) =>
-    ruleStep(own, holders, {
+const cutHolders = defineHolderSteps(
+  {
+    name: 'cut-holder',
+    family: 'cut holders',
+    nemeses: ['partition'],
+    manuals: [
+      {
+        table: 'holders',
+        ids: ['cut-holder:LOCK'],
+        what: 'The holder of the lock LOCK is cut from all nodes until a successor has acted: once with closed connections, and once silently',
+        finds: 'it ignores a failed renewal, or waits in one for ever',
+      },
+      {
+        table: 'holders',
+        ids: ['cut-holder:LOCK:ROLE'],
+        what: 'The holder of the lock LOCK is cut from ROLE alone, until a successor has acted',
+        finds: 'it ignores a failed renewal, in a worker that needs its database to act',
+      },
+    ],
+  },
+  (own, holders) => {
+    const { roles, callees } = holders;
+    const faults = [faultAt('partition', roles[0])];
+    const fromAll = ruleStep(own, holders, {
       faults,
-      partner,
-      seconds: 8,
+      condition: takeover,
+      seconds: 15,
       hasFamilyPerRule: true,
-      run: (context) => cutFrom(context, partner),
-    }),
-  );
-  return [fromAll, ...fromOne];
-});
+      run: cutFromAll,
+    });
+    // A holder that first asks its database for work acts only while it still reaches that.
+    const fromOne = (callees.length > 1 ? callees : []).map((partner) =>
+      ruleStep(own, holders, {
+        faults,
+        partner,
+        seconds: 8,
+        hasFamilyPerRule: true,
+        run: (context) => cutFrom(context, partner),
+      }),
+    );
+    return [fromAll, ...fromOne];
+  },
+);
 
 /**
  * A closed connection ends a lock that belongs to a session. A silent cut does not, but it leaves
@@ -105,16 +122,30 @@ async function cutFrom(context: HolderContext, partner: RoleNodes): Promise<void
   controls.observe(seen ?? `no node took over from ${old.node} for ${secondsMax.toFixed(1)} s`);
 }
 
-const holdWrites = defineHolderSteps('late-write', 'late writes', [], (own, holders) =>
-  holders.callees.map((partner) =>
-    ruleStep(own, holders, {
-      partner,
-      faults: [faultAt(heldWrites, holders.roles[0]), faultAt('partition', holders.roles[0])],
-      condition: "a holder's write arrives after its successor has acted",
-      seconds: 15,
-      run: (context) => holdWritesTo(context, partner),
-    }),
-  ),
+const holdWrites = defineHolderSteps(
+  {
+    name: 'late-write',
+    family: 'late writes',
+    nemeses: [],
+    manuals: [
+      {
+        table: 'holders',
+        ids: ['late-write:LOCK:ROLE'],
+        what: 'A write to ROLE by the holder of the lock LOCK waits in the network until a successor has acted',
+        finds: 'a write has no fencing token',
+      },
+    ],
+  },
+  (own, holders) =>
+    holders.callees.map((partner) =>
+      ruleStep(own, holders, {
+        partner,
+        faults: [faultAt(heldWrites, holders.roles[0]), faultAt('partition', holders.roles[0])],
+        condition: "a holder's write arrives after its successor has acted",
+        seconds: 15,
+        run: (context) => holdWritesTo(context, partner),
+      }),
+    ),
 );
 
 async function holdWritesTo(context: HolderContext, partner: RoleNodes): Promise<void> {
@@ -147,29 +178,42 @@ async function holdWritesTo(context: HolderContext, partner: RoleNodes): Promise
   }
 }
 
-const hitHolders = (fault: 'pause' | 'kill', family: string): StepDefinition =>
-  defineHolderSteps(`${fault}-holder`, family, [fault], (own, holders) => [
-    ruleStep(own, holders, {
-      faults: [faultAt(fault, holders.roles[0])],
-      condition: takeover,
-      seconds: 8,
-      async run(context) {
-        const old = await awaitHolder(context);
-        await context.cluster[fault](old.node);
-        await requireTakeover(context, old);
-        await context.cluster.heal(fault);
-        // What the old holder does when it is back may cost its successor the lock.
-        const seconds = context.controls.timings.outageSeconds(context.roles[0]!);
-        await context.controls.lastUntil(() => context.controls.mustStop(), seconds);
-      },
-    }),
-  ]);
+const hitHolders = (fault: 'pause' | 'kill', family: string, manual: StepManual): StepDefinition =>
+  defineHolderSteps(
+    { name: `${fault}-holder`, family, nemeses: [fault], manuals: [manual] },
+    (own, holders) => [
+      ruleStep(own, holders, {
+        faults: [faultAt(fault, holders.roles[0])],
+        condition: takeover,
+        seconds: 8,
+        async run(context) {
+          const old = await awaitHolder(context);
+          await context.cluster[fault](old.node);
+          await requireTakeover(context, old);
+          await context.cluster.heal(fault);
+          // What the old holder does when it is back may cost its successor the lock.
+          const seconds = context.controls.timings.outageSeconds(context.roles[0]!);
+          await context.controls.lastUntil(() => context.controls.mustStop(), seconds);
+        },
+      }),
+    ],
+  );
 
 /** A lock service that wakes up ends all leases at once, before their holders can renew them. */
 const stopServices = defineHolderSteps(
-  'stop-service',
-  'stopped services',
-  ['pause'],
+  {
+    name: 'stop-service',
+    family: 'stopped services',
+    nemeses: ['pause'],
+    manuals: [
+      {
+        table: 'holders',
+        ids: ['stop-service:LOCK:ROLE'],
+        what: 'ROLE stands still for longer than a takeover of the lock LOCK takes',
+        finds: 'nobody campaigns again after an error',
+      },
+    ],
+  },
   (own, holders) =>
     holders.callees
       .filter(({ faults }) => faults)
@@ -198,8 +242,18 @@ const stopServices = defineHolderSteps(
 /** The first measures the takeover, which the others have to outlast. */
 export const holderSteps: readonly StepDefinition[] = [
   cutHolders,
-  hitHolders('pause', 'paused holders'),
+  hitHolders('pause', 'paused holders', {
+    table: 'holders',
+    ids: ['pause-holder:LOCK'],
+    what: 'The holder of the lock LOCK stands still until a successor has acted',
+    finds: "when it wakes up, it deletes its successor's lock",
+  }),
   holdWrites,
-  hitHolders('kill', 'killed holders'),
+  hitHolders('kill', 'killed holders', {
+    table: 'holders',
+    ids: ['kill-holder:LOCK'],
+    what: 'The holder of the lock LOCK is killed, and stays down until a successor has acted',
+    finds: 'the lock never expires',
+  }),
   stopServices,
 ];

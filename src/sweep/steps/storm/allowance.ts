@@ -72,10 +72,15 @@ function stepsOf({ name }: RoleNodes, steps: readonly StepSpec[], whyNot: WhyNot
 function allowanceOf(role: RoleNodes, steps: RoleSteps): StormRole {
   const reach = reachOf(role, steps);
   const isFree = reach === 'all';
+  // That node may have become the leader by then.
+  const mayLoseOne = steps.allows('power-loss', 'follower') && !steps.skips('power-loss', 'leader');
+  const confinesPowerLoss = isFree && mayLoseOne && !steps.allows('power-loss');
+  const losesPower = confinesPowerLoss || (isFree && steps.allows('power-loss'));
   return {
     role,
     reach,
-    crashes: isFree && steps.allows('power-loss') ? ['kill', 'power-loss'] : ['kill'],
+    crashes: losesPower ? ['kill', 'power-loss'] : ['kill'],
+    ...(confinesPowerLoss && { confinesPowerLoss }),
     // The commands of a running cluster take too long to interrupt a start.
     killsStarts: !role.external && steps.allows('kill-again', isFree ? undefined : 'follower'),
     shapes: shapesOf(isFree, steps),

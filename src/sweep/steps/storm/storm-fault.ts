@@ -16,6 +16,8 @@ export interface StormRole {
   /** How many nodes may crash. Unless that is all, they are followers, and stay the same. */
   readonly reach: 'all' | 'majority' | 'one' | 'none';
   readonly crashes: readonly CrashKind[];
+  /** Only one node may lose power, and it is the same in every round. */
+  readonly confinesPowerLoss?: boolean;
   /** A node may be killed again while it starts. */
   readonly killsStarts: boolean;
   readonly shapes: readonly PartitionShapeName[];

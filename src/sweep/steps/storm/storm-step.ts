@@ -9,6 +9,14 @@ import { runStorm } from './storm.ts';
 
 export const stormStep: StepDefinition = {
   name: 'storm',
+  manuals: [
+    {
+      ids: ['storm:all'],
+      what: '[Random faults overlap](docs/reference/sweep-steps.md#the-storm), while nodes crash again and again',
+      condition: 'one node crashes twice, and nodes crash while another fault is in effect',
+      page: 'docs/reference/sweep-steps.md#the-storm',
+    },
+  ],
   family: 'storm',
   nemeses: [
     'kill',

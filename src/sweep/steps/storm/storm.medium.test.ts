@@ -44,7 +44,8 @@ test.each([
   ['kill:all', { reach: 'majority', crashes: ['kill'], shapes: ['one'] }],
   ['kill:majority', { reach: 'one', background: ['clock', 'slow-clients'] }],
   ['kill:leader', { reach: 'one' }],
-  ['power-loss:all', { reach: 'all', crashes: ['kill'] }],
+  ['power-loss:all', { reach: 'all', crashes: ['kill', 'power-loss'], confinesPowerLoss: true }],
+  ['power-loss:leader', { reach: 'all', crashes: ['kill'] }],
   ['kill-again', { killsStarts: false }],
   ['partition:bridge', { shapes: ['one'] }],
   ['partition:leader-alone', { shapes: [] }],
@@ -60,6 +61,18 @@ test.each([
   ['kill:all', 1],
 ])('skipping %s leaves no storm for %i nodes', (skip, nodes) => {
   expect(stormWithout(skip, nodes)).toBeUndefined();
+});
+
+test('under a promise for a minority, the same node loses power in every round', async () => {
+  const storm = stormWithout('clock,slow-disk,slow-link,flaky-link,power-loss:majority')!;
+  const cluster = new ToyCluster();
+  await cluster.run((controls) => runStorm(controls, { ...storm, actions: [] }));
+  const aims = faultTimeline(cluster.history)
+    .filter(({ family }) => family === 'power-loss')
+    .map(({ start }) => start.invoke.value as { target: string; order: string[] })
+    .map(({ target, order }) => `${target} ${order[0]}`);
+  expect(aims.length).toBeGreaterThan(2);
+  expect([...new Set(aims)]).toEqual([expect.stringMatching(/^one n\d$/)]);
 });
 
 test('the storm uses no action that is skipped or runs alone', () => {

@@ -148,7 +148,11 @@ class RoundRunner {
     const controls = this.#controls;
     if (at.reach !== 'all' && this.#isVictim(at, await controls.environment.leaderOf(at.role)))
       return;
-    await controls.attempt(family, { target, ...this.#aimAt(at, true), ...(again && { again }) });
+    const aim = { target, ...this.#aimAt(at, true), ...(again && { again }) };
+    // Power losses of two nodes in turn could add up to that of a majority.
+    const isConfined = family === 'power-loss' && at.confinesPowerLoss === true;
+    const order = isConfined && this.#random.fork(at.role.name).shuffle(at.role.nodes);
+    await controls.attempt(family, order ? { ...aim, target: 'one', order } : aim);
   }
 
   async #act(family: string | undefined): Promise<void> {

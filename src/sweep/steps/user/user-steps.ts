@@ -15,6 +15,13 @@ import { runScenarioRounds } from './run-rounds.ts';
 /** Each is a family, so that all of them are in the first round. */
 export const userScenarios: StepDefinition = {
   name: 'scenario',
+  manuals: [
+    {
+      ids: ['scenario:NAME'],
+      what: 'Your [scenario](docs/guides/scenarios.md) NAME runs',
+      page: 'docs/guides/scenarios.md',
+    },
+  ],
   family: 'each scenario',
   nemeses: [],
   steps({ resolved, topology, used }) {

@@ -1,0 +1,9 @@
+/** Lists of nodes, for the scripts of parts. */
+import { majorityOf } from '../../../core/model/ids.ts';
+
+export const without = (nodes: readonly string[], ...others: readonly string[]): string[] =>
+  nodes.filter((node) => !others.includes(node));
+
+/** How many nodes may be away while the others still have a majority. */
+export const largestMinorityOf = ({ length }: readonly string[]): number =>
+  length - majorityOf(length);
