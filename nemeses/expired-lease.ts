@@ -14,7 +14,7 @@ import { nsPerMs, nsPerSecond, sleep } from '../src/core/time.ts';
 import { faultCycle } from './cycle.ts';
 import { faultableLinks } from './roles.ts';
 
-interface LeaseFault {
+export interface LeaseFault {
   /** Longer leases would outlast the fault. */
   readonly leaseMsMax: number;
   /** The nodes that take the leases, and the servers that grant them [all]. */
@@ -22,7 +22,7 @@ interface LeaseFault {
   readonly order?: readonly string[];
 }
 
-interface HeldWrite extends Required<Pick<LeaseFault, 'senders' | 'order'>> {
+export interface HeldWrite extends Required<Pick<LeaseFault, 'senders' | 'order'>> {
   readonly holder: string;
   readonly isRepeated?: boolean;
 }

@@ -45,7 +45,7 @@ import { restrictToRole } from './roles.ts';
 import { effectTimeFrom } from './effect-time.ts';
 
 /** The fields of a `start`. */
-type PartitionFault = { readonly mode: Mode } & (DrawnSplit | GroupSplit);
+export type PartitionFault = { readonly mode: Mode } & (DrawnSplit | GroupSplit);
 type Mode = (typeof modes)[number];
 
 interface GroupSplit {

@@ -8,7 +8,7 @@ import { diskEffect } from './disk-effect.ts';
 import { nodeAimFields, switchField } from './schema/common.ts';
 
 /** The fields of a `start`, besides its target. */
-interface SlowDiskFault {
+export interface SlowDiskFault {
   readonly syncMs: number;
   /** On a server's disk, writes to a file can finish in the second half of its sync. */
   readonly overlaps?: true;

@@ -24,7 +24,7 @@ import { orderFields, switchField } from './schema/common.ts';
 import { type TargetScope, scopesOf } from './scopes.ts';
 
 /** The fields of a `start`. */
-interface SuccessionFault {
+export interface SuccessionFault {
   /** For each leader, the delay from when it is detected until it is cut off. */
   readonly termsMs: readonly number[];
   /** For each leader, whether one other node is cut off with it. */

@@ -24,7 +24,7 @@ import { Joins } from './joins.ts';
 
 const success = 'exit code 0';
 /** Caps the restart delay. A longer one would use up the time that the cluster has to recover. */
-const delayMsMax = 5000;
+export const restartDelayMsMax = 5000;
 const firstStartRetriesMax = 2;
 
 /** An attempt at a node's first start that ended with its exit. */
@@ -86,7 +86,7 @@ export class Exits {
 
   delayMsOf(node: NodeId): number {
     const delayMs = (this.policyOf(node)?.delaySeconds ?? 0) * 1000;
-    return Math.min(delayMsMax, Math.max(relaunchDelayMs, delayMs));
+    return Math.min(restartDelayMsMax, Math.max(relaunchDelayMs, delayMs));
   }
 
   /**

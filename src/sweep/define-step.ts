@@ -1,9 +1,10 @@
 /**
  * Defines steps that hit the nodes of a role: one for each role that they suit, and each target.
  */
+import type { FaultValue } from '../../nemeses/fault-values.ts';
 import type { SweepStep } from '../core/model/sweep.ts';
 import type { RoleNodes } from '../core/model/topology.ts';
-import type { ScenarioContext } from '../core/seams/scenario.ts';
+import type { ScenarioCluster, ScenarioContext } from '../core/seams/scenario.ts';
 import { namesOf } from '../run/sweeps/skipped-faults.ts';
 import { scenarioContextOf } from './context/context.ts';
 import type { StepControls } from './controls.ts';
@@ -30,7 +31,11 @@ export interface StepAim<Target extends string = string> {
 
 /** dsp's own scripts get the context of a user's, and the sweep's measurements and record. */
 export interface ScriptContext<Target extends string = string>
-  extends ScenarioContext, StepAim<Target> {
+  extends Omit<ScenarioContext, 'cluster'>, StepAim<Target> {
+  readonly cluster: Omit<ScenarioCluster, 'inject'> & {
+    /** Users' fields are checked when they are passed, and dsp's own by the compiler too. */
+    inject<Family extends string>(nemesis: Family, fields: FaultValue<Family>): Promise<void>;
+  };
   readonly controls: StepControls;
 }
 

@@ -172,21 +172,23 @@ test('a cut lasts until a read at the old leader has ended', async () => {
 test('a step cannot inject a fault that it has not declared', async () => {
   const { controls } = new ToyCluster();
   controls.beginStep('pause:all', ['pause']);
-  await expect(controls.start('kill', {})).rejects.toThrow('may not inject kill');
+  await expect(controls.faults.start('kill', { target: 'all', order: [] })).rejects.toThrow(
+    'may not inject kill',
+  );
 });
 
 test('a wait in vain ends the step with its reason, and heals its faults', async () => {
-  const { record, activeFamilies } = await new ToyCluster().run(async (controls) => {
+  const { record, faults } = await new ToyCluster().run(async (controls) => {
     await performStep(controls, {
       async run() {
-        await controls.start('pause', { target: 'all', order: role.nodes });
+        await controls.faults.start('pause', { target: 'all', order: role.nodes });
         await controls.until('a write was accepted', () => false, 3);
       },
     });
     return controls;
   });
   expect(record.missed).toBe('waited 3 s in vain until a write was accepted');
-  expect(activeFamilies).toEqual([]);
+  expect(faults.active).toEqual([]);
 });
 
 test.each([
@@ -201,7 +203,12 @@ test.each([
     const owners = await new ToyCluster().run(async (controls) => {
       const lasting = new LastingFault(controls, mayLast);
       const seen: (string | undefined)[] = [];
-      await controls.start('clock', { order: [] });
+      await controls.faults.start('clock', {
+        target: 'one',
+        order: [],
+        mode: 'offset',
+        offsetMs: 1,
+      });
       for (const [index, step] of steps.entries()) {
         await lasting.afterScript(step, steps[index + 1]);
         seen.push(lasting.stepId);
@@ -228,9 +235,9 @@ test('the load trickles while only requests to a paused node are awaited', async
   const rates = new Set<number>();
   const rateAfterwards = await cluster.run(async (controls) => {
     const { driver } = controls;
-    await controls.start('pause', { target: 'one', order: role.nodes.toReversed() });
+    await controls.faults.start('pause', { target: 'one', order: role.nodes.toReversed() });
     const hasTrickled = (): boolean => rates.add(driver.rateOpsPerSec).has(5);
-    expect(await controls.waitForClients(hasTrickled, 10)).toBe(true);
+    expect(await controls.load.waitForClients(hasTrickled, 10)).toBe(true);
     return driver.rateOpsPerSec;
   });
   expect([...rates]).toEqual([50, 5]);
@@ -247,7 +254,7 @@ test('an abandoned script stops waiting and heals, but later waits take their ti
     await performStep(controls, step);
     expect(seconds()).toBeCloseTo(2, 0);
     expect(controls.record).toMatchObject({ missed: 'a node has crashed', isFinal: true });
-    expect(controls.activeFamilies).toEqual([]);
+    expect(controls.faults.active).toEqual([]);
     expect(await controls.waitFor(() => false, 3)).toBe(false);
   });
 });

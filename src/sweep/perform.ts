@@ -14,7 +14,7 @@ export async function performStep(controls: StepControls, step: Pick<Step, 'run'
     if (!(error instanceof Unreached)) throw error;
     controls.notReached(error.message, error);
     controls.driver.isHeld = false;
-    controls.calmDown();
+    controls.load.usual();
     await new ScriptFaults(controls).heal();
   }
 }
@@ -31,7 +31,7 @@ const lateWriteSeconds = 2;
 export async function requireWrite(controls: StepControls): Promise<void> {
   const { record, traffic } = controls;
   const hasWritten = (): boolean => traffic.writes > record.writesBefore;
-  if (record.writesBefore > 0) await controls.loadFor(lateWriteSeconds, hasWritten);
+  if (record.writesBefore > 0) await controls.load.work(lateWriteSeconds, hasWritten);
   if (traffic.hasSentWrites && !hasWritten()) controls.miss('no write succeeded');
 }
 

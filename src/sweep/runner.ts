@@ -54,7 +54,6 @@ export class SweepRunner {
     this.#subject = subject;
     this.#state = subject.state;
     this.#controls = subject.controls;
-    this.#controls.mustStop = () => this.#state.mustStop();
     const { timings } = memoryOf(run.memoryKey);
     if (timings) this.#controls.timings.adopt(timings.measured);
     run.listeners.add((entry) => {
@@ -205,7 +204,7 @@ export class SweepRunner {
   }
 
   async #recover(step: Step | undefined): Promise<StepRecovery | undefined> {
-    this.#controls.calmDown();
+    this.#controls.load.usual();
     const recovery = this.#state.isUsable ? await this.#subject.recover(step) : undefined;
     this.#state.isUsable = recovery !== undefined;
     if (recovery === undefined) return undefined;

@@ -21,8 +21,8 @@ export async function surgeTowardsCrash(controls: StepControls): Promise<void> {
   const { traffic, environment } = controls;
   const wanted = environment.isRealTime ? traffic.completions + lead.operations : Infinity;
   controls.driver.isHeld = false;
-  controls.surge();
-  await controls.loadFor(lead.seconds, () => traffic.completions >= wanted);
+  controls.load.surge();
+  await controls.load.work(lead.seconds, () => traffic.completions >= wanted);
 }
 
 /** A surge that is meant to lead the nodes to their snapshots and compactions. */
@@ -52,15 +52,15 @@ export class LongSurge {
   async run(seconds: number): Promise<void> {
     const controls = this.#controls;
     const { traffic, environment } = controls;
-    controls.surge();
-    if (!environment.isRealTime) return controls.loadFor(seconds);
+    controls.load.surge();
+    if (!environment.isRealTime) return controls.load.work(seconds);
     const elapsed = controls.stopwatch();
     const rate = opsPerSecond[this.#awaited.length > 0 ? 'afterEvents' : 'withoutEvents'];
     const wanted = traffic.completions + rate * seconds;
-    await controls.loadFor(seconds, () => traffic.completions >= wanted && this.#hasReachedAll());
-    controls.calmDown();
+    await controls.load.work(seconds, () => traffic.completions >= wanted && this.#hasReachedAll());
+    controls.load.usual();
     await controls.wait(seconds - elapsed());
-    controls.surge();
+    controls.load.surge();
     for (const name of this.#countsBefore.keys())
       if (this.#gainOf(name) > 0) this.#ofLoad.add(name);
   }

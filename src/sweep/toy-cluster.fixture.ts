@@ -17,6 +17,7 @@ import { openInterpreter } from '../run/interpreter/interpreter.ts';
 import { VirtualClock } from '../run/interpreter/virtual-clock.fixture.ts';
 import { StepControls } from './controls.ts';
 import type { StepEnvironment } from './environment.ts';
+import type { StepHost } from './host.ts';
 
 export const role = topologyOf({ nodes: 3 }).roles[0]!;
 const { nodes } = role;
@@ -43,6 +44,7 @@ export interface ToyOptions {
   readonly naming?: StepEnvironment['naming'];
   /** Replaces these parts of what the steps know. */
   readonly environment?: Partial<StepEnvironment>;
+  readonly host?: Partial<StepHost>;
   /** Replaces the response of a node that would serve the operation. */
   readonly respond?: (node: string, operation: OperationSpec) => Completion | undefined;
 }
@@ -69,8 +71,15 @@ export class ToyCluster {
     const environment = this.#environment();
     const context = { random: seededRandom('1'), concurrency: environment.threads, options: {} };
     const operations = register.generator({ ...context, lacks: ['compare-and-set'] });
-    this.controls = new StepControls(environment, operations);
-    this.controls.declare(toyNemeses);
+    this.controls = new StepControls(environment, operations, {
+      mustStop: () => false,
+      checkpoint: async () => true,
+      runStep: async () => {},
+      underFault: async () => {},
+      sampleKeys: () => [],
+      ...options.host,
+    });
+    this.controls.faults.declare(toyNemeses);
   }
 
   /** Runs the script beside the load, after a calm second. */

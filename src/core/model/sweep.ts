@@ -68,6 +68,7 @@ export const breachTypes = [
   'blocked-by-disk',
   'snapshot-loop',
   'election-loop',
+  'restart-loop',
   'repeating-event',
   'slow-failover',
 ] as const;
@@ -237,3 +238,5 @@ export const calmStep: SweepStep = { id: 'calm', fault: 'calm', target: '' };
 
 /** The target of a step that stands for one step per kind of file. */
 export const eachFile = 'each-file';
+/** Likewise, but it stands for one kind of file. */
+export const largestFile = 'largest-file';

@@ -61,7 +61,8 @@ export interface ScenarioCluster {
   restart(nodes: NodeNames): Promise<void>;
   /** Delays every sync by this long [150]. */
   slowDisk(nodes: NodeNames, syncMs?: number): Promise<void>;
-  shiftClock(nodes: NodeNames, offsetMs: number): Promise<void>;
+  /** By default, ahead by as much as the system promises to bear. */
+  shiftClock(nodes: NodeNames, offsetMs?: number): Promise<void>;
   /** Cuts a follower off until it needs a snapshot, and resolves with it. It stays cut off. */
   lagFollower(): Promise<string>;
   /**
@@ -69,8 +70,10 @@ export interface ScenarioCluster {
    * of four snapshot intervals, or 100]. Resolves with how many got none.
    */
   burst(node: string, count?: number): Promise<number>;
-  /** Repeats a one-shot action until the next `heal`, at this node if it can choose one. */
+  /** Repeats a one-shot action until all faults are healed, at this node if it can choose one. */
   repeat(action: string, node: string): Promise<void>;
+  /** Cuts the node off, and removes it through `membership`. Healing all faults adds it again. */
+  removeMember(node: string): Promise<void>;
   /** Has the node elected, without restarting any. No fault may be active. */
   makeLeader(node: string): Promise<void>;
   /**
@@ -84,7 +87,10 @@ export interface ScenarioCluster {
   ): Promise<void>;
   /** Ends the faults of one nemesis, or of all. Healing a crash starts every dead node. */
   heal(nemesis?: string): Promise<void>;
-  /** Ends all other faults. It does not wait for restarted nodes, which may lack their peers. */
+  /**
+   * Ends all other faults, but no repeated action or removal. While that fault is active, it does
+   * not wait for restarted nodes, which may lack their peers.
+   */
   healExcept(nemesis: string): Promise<void>;
 }
 

@@ -143,6 +143,11 @@ export const clusterFindings: FindingGroup = {
       next: 'Read the logs of the nodes in `dsp open`, and look for the node that begins each election.',
       page: backToNormal,
     },
+    'restart-loop': {
+      what: 'A node of a healed cluster went on crashing, and its restart policy brought it back each time',
+      next: "Read the node's log in `dsp open`.",
+      page: backToNormal,
+    },
     'repeating-event': {
       what: 'A healed node went on logging a declared event far more often than in the `calm` step',
       effect: 'warning',

@@ -10,7 +10,7 @@ import type { UnknownReason } from '../../core/findings/verdict.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { originalRulesOf } from '../../core/model/rules.ts';
 import { scenarioStepName, sweepScenario } from '../../core/model/scenarios.ts';
-import { eachFile, sweepOnly } from '../../core/model/sweep.ts';
+import { eachFile, largestFile, sweepOnly } from '../../core/model/sweep.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import { sweepSettingsOf } from '../plan/sweep-settings.ts';
 import { firstStart, namesFirstStart } from '../sweeps/first-start-marks.ts';
@@ -66,9 +66,8 @@ function untestedNamed(id: string, rows: readonly StepResult[]): UntestedStep[] 
 /** Two kinds of name stand for steps that only the run can know. */
 export function standsFor(name: string, id: string): boolean {
   if (name === firstStart) return namesFirstStart(id);
-  return name.endsWith(`:${eachFile}`)
-    ? id.startsWith(name.slice(0, -eachFile.length))
-    : id === name;
+  const files = [eachFile, largestFile].find((target) => name.endsWith(`:${target}`));
+  return files === undefined ? id === name : id.startsWith(name.slice(0, -files.length));
 }
 
 const untestedCustom = (rows: readonly StepResult[]): UntestedStep[] =>

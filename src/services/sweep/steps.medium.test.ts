@@ -71,9 +71,10 @@ async function planned(
 
 /** The fault that the step asks its load to inject. */
 async function faultOf(steps: readonly Step[], id: string): Promise<TimedFault | undefined> {
-  const { controls } = new ToyCluster();
   const faults: TimedFault[] = [];
-  controls.underFault = async (fault) => void faults.push(fault);
+  const { controls } = new ToyCluster({
+    host: { underFault: async (fault) => void faults.push(fault) },
+  });
   await steps.find(({ name }) => name.id === id)?.run(controls);
   return faults[0];
 }

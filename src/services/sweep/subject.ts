@@ -259,17 +259,17 @@ export class ServiceSubject implements Subject {
     const rateOf = (pace: LoadPace): number =>
       this.#settings.rateOpsPerSec * (pace === 'surge' && maySurge ? surgeFactor : 1);
     const environment = { ...environmentOf(run, signal, scenarioFamilies), rateOf };
-    const controls = new StepControls(
-      environment,
-      this.#load.unpaced(() => this.#settings.clients),
-    );
-    controls.underFault = (fault) => this.#injectEnough(fault);
+    const operations = this.#load.unpaced(() => this.#settings.clients);
     // A user's scenario runs under an unbroken load, and with the same steps as under `--scenario`.
+    const controls: StepControls = new StepControls(environment, operations, {
+      mustStop: () => this.state.mustStop(),
+      checkpoint: async () =>
+        (await recovery.untilRecovered()) !== undefined && !this.state.mustStop(),
+      runStep: (id, options) => runInnerStep(controls, clusterCatalogue, this.#system, id, options),
+      underFault: (fault) => this.#injectEnough(fault),
+      sampleKeys: () => [],
+    });
     const recovery = new RecoveryWatch(run, controls, this.state, () => this.#settings.clients);
-    controls.checkpoint = async () =>
-      (await recovery.untilRecovered()) !== undefined && !this.state.mustStop();
-    controls.runStep = (id, options) =>
-      runInnerStep(controls, clusterCatalogue, this.#system, id, options);
     return controls;
   }
 
@@ -356,9 +356,9 @@ export class ServiceSubject implements Subject {
           : this.#load.around(due.resolve, this.#settings, afterHealing),
       );
       await controls.unlessInterrupted(due.promise);
-      await controls.attempt(fault.family, fault.value);
+      await controls.faults.attempt<string>(fault.family, fault.value);
       await controls.lastUntil(() => fault.isLong === true && state.mustStop(), seconds);
-      await controls.stop(fault.family);
+      await controls.faults.stop(fault.family);
       await controls.unlessInterrupted(loading);
     };
     const probe = fault.buildsBacklog && this.#stormProbe;

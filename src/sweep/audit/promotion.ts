@@ -44,18 +44,18 @@ export async function promote(
   const groups = [behind, order.filter((each) => !behind.includes(each))];
 
   // After a black hole, TCP would deliver what the nodes were meant to miss.
-  await controls.start('partition', { groups, mode: 'disconnect', order });
+  await controls.faults.start('partition', { groups, mode: 'disconnect', order });
   const window = controls.traffic.fromNow();
   const areBehind = (): boolean => window.writesAcceptedElsewhere(behind) > 0;
   if (!(await controls.waitFor(areBehind, controls.timings.restartSecondsMax()))) {
-    await controls.stop('partition');
+    await controls.faults.stop('partition');
     return false;
   }
   await controls.rest();
-  await controls.start('pause', { target: 'all', ...scope, order: paused });
-  await controls.stop('partition');
+  await controls.faults.start('pause', { target: 'all', ...scope, order: paused });
+  await controls.faults.stop('partition');
   // A system may refuse to elect this node, which says nothing about its other failovers.
   const successor = await awaitNewLeader(controls, role, leader, electionSecondsMax);
-  await controls.stop('pause');
+  await controls.faults.stop('pause');
   return successor !== undefined;
 }

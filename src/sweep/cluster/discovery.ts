@@ -29,11 +29,11 @@ export class Discovery {
   system: SweptSystem;
   /** Absent if points cannot be tried, or `sweep.only` has selected the steps. */
   readonly points: LearnedPoints | undefined;
+  readonly images: ImageRecorder | undefined;
   readonly #run: ActiveRun;
   readonly #controls: StepControls;
   readonly #state: SweepState;
   readonly #leaders: LeaderSurvey;
-  readonly #images: ImageRecorder | undefined;
   #planned = nothingNew;
 
   constructor(run: ActiveRun, controls: StepControls, state: SweepState, auditor: Auditor) {
@@ -48,8 +48,8 @@ export class Discovery {
     const memory = memoryOf(memoryKey);
     const { images, setUpEntries } = memory;
     memory.setUpEntries = undefined;
-    this.#images = setUpEntries && new ImageRecorder(run, controls, auditor, images, setUpEntries);
-    memory.recorder = this.#images;
+    this.images = setUpEntries && new ImageRecorder(run, controls, auditor, images, setUpEntries);
+    memory.recorder = this.images;
     this.points = learnsCrashPoints(this.system)
       ? new LearnedPoints(cluster, controls, images.steps, share, memory.points)
       : undefined;
@@ -70,7 +70,7 @@ export class Discovery {
   }
 
   async furtherSteps(last: Step | undefined, left: readonly Step[]): Promise<SelectedSteps> {
-    if (!left.some(recordsImages)) this.#images?.close();
+    if (!left.some(recordsImages)) this.images?.close();
     const atPoint = last && isClosing(last) ? undefined : await this.#stepAtPoint(left);
     if (atPoint) return { steps: [atPoint], notTried: [] };
     const isLastFault =
@@ -101,7 +101,7 @@ export class Discovery {
 
   /** Leaves the crash images, if there are any, for their trials after the final reads. */
   #leaveImages(): PendingImages | undefined {
-    const recorder = this.#images;
+    const recorder = this.images;
     if (!recorder?.images.length) return undefined;
     const own = recorder.origins.values().reduce((sum, origin) => sum + weightOf(origin), 0);
     const all = this.#planned.steps.reduce((sum, { imageWeight = 0 }) => sum + imageWeight, 0);

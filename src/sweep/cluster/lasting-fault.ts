@@ -22,7 +22,7 @@ export class LastingFault {
 
   /** The step whose fault is active, if any. */
   get stepId(): string | undefined {
-    const isActive = this.#controls.activeFamilies.some(
+    const isActive = this.#controls.faults.active.some(
       (family) => family === this.#owner?.leavesActive,
     );
     return isActive ? this.#owner?.name.id : undefined;
@@ -45,7 +45,7 @@ export class LastingFault {
   }
 
   async end(): Promise<void> {
-    if (this.stepId !== undefined) await this.#controls.stop(this.#owner!.leavesActive!);
+    if (this.stepId !== undefined) await this.#controls.faults.stop(this.#owner!.leavesActive!);
     this.#owner = undefined;
   }
 }

@@ -40,7 +40,7 @@ export async function routeLinksFor(
 ): Promise<number> {
   const { forwarding } = cluster.links;
   if (forwarding === undefined) return 0;
-  const families = new Set([...nemesesOf(step), ...controls.activeFamilies]);
+  const families = new Set([...nemesesOf(step), ...controls.faults.active]);
   const needsProxies = resolved.nemeses
     .filter(({ family }) => families.has(family))
     .flatMap(({ needs }) => needs)

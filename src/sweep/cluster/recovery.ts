@@ -54,7 +54,7 @@ export class RecoveryWatch {
     const controls = this.#controls;
     await controls.wait(warmUpSeconds);
     this.#load.beginPeriod();
-    await controls.loadFor(seconds - warmUpSeconds);
+    await controls.load.work(seconds - warmUpSeconds);
     this.#load.endBaseline();
     if (this.#load.baseline === undefined)
       this.#run.interpreter.note(loadNotCompared, {
@@ -138,7 +138,7 @@ export class RecoveryWatch {
       if (waiting.length > 0) late = waiting;
       return progress.anyGotResponse && this.#load.isServedAgain && waiting.length === 0;
     };
-    const isOver = await this.#controls.waitForClients(
+    const isOver = await this.#controls.load.waitForClients(
       () => this.#state.has('crash') || doAllWork(),
       secondsMax,
     );
@@ -153,7 +153,7 @@ export class RecoveryWatch {
     const { views } = controls.environment;
     if (views === undefined) return [];
     let late = views.incomplete;
-    using _trickle = controls.trickleSoon();
+    using _trickle = controls.load.trickleSoon();
     const areWhole = (): boolean => {
       if (views.incomplete.length > 0) late = views.incomplete;
       return views.incomplete.length === 0 || this.#state.has('crash');

@@ -5,9 +5,13 @@
  * Only what has happened unusually often in a step is watched, and only until it pauses.
  */
 import { counted } from '../../../checkers/claims/shown.ts';
+import { describeExit, isCoveredExit } from '../../../checkers/exit-marks.ts';
+import { fields } from '../../core/data/fields.ts';
+import type { Entry } from '../../core/history/entry.ts';
 import type { BreachType } from '../../core/model/sweep.ts';
 import { snapshotInstalled } from '../../core/model/system-events.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
+import { restartDelayMsMax } from '../../runtimes/exits.ts';
 import type { StepControls } from '../controls.ts';
 
 /** A fault explains fewer occurrences than this. A new leader often takes two elections. */
@@ -23,6 +27,8 @@ interface Counter {
   readonly type: BreachType;
   /** Its name in the calm rates. A node that did not log it then may be the leader by now. */
   readonly name: string;
+  /** How much longer than a failover one repetition may take. */
+  extraSeconds?(): number;
   read(): Promise<number>;
   describe(count: number): string;
 }
@@ -72,7 +78,7 @@ export class RepetitionWatch {
     const controls = this.#controls;
     const { environment, timings } = controls;
     const isCertain = counter.type !== 'repeating-event';
-    const windowSeconds = timings.outageSeconds(counter.role);
+    const windowSeconds = timings.outageSeconds(counter.role) + (counter.extraSeconds?.() ?? 0);
     const patience = isCertain ? timings.recoverySecondsMax() : environment.recoveryBoundSeconds;
     const seconds = controls.stopwatch();
     const first = await counter.read();
@@ -120,7 +126,29 @@ function countersOf(controls: StepControls, role: RoleNodes): Counter[] {
       describe: (count) => `${node} logged ${name} ${counted(count, 'time')}`,
     })),
   );
-  return role.nodes.length > 1 ? [...ofEvents, electionsOf(controls, role)] : ofEvents;
+  const ofElections = role.nodes.length > 1 ? [electionsOf(controls, role)] : [];
+  return [...ofEvents, ...ofElections, restartsOf(controls, role)];
+}
+
+/** Counts what a restart policy covers. A periodic worker exits with 0 after each round. */
+function restartsOf({ environment }: StepControls, role: RoleNodes): Counter {
+  const exits: Entry[] = [];
+  environment.listeners.add((entry) => {
+    if (!isCoveredExit(entry)) return;
+    const { node, how } = fields(entry.value);
+    if (how !== 'exit code 0' && role.nodes.some((each) => each === node)) exits.push(entry);
+  });
+  return {
+    role,
+    name: `restarts of ${role.name}`,
+    type: 'restart-loop',
+    extraSeconds: () => environment.startSeconds() + restartDelayMsMax / 1000,
+    read: async () => exits.length,
+    describe(count) {
+      const { node, cause } = describeExit(exits.at(-1)!);
+      return `${node} crashed (${cause}), and was restarted ${counted(count, 'time')}`;
+    },
+  };
 }
 
 /** Counts by the generation that a leader reports, so a candidate that never wins adds nothing. */

@@ -83,10 +83,10 @@ export function allowOptions<Options extends object>(
 }
 
 /** A cluster need not recover under a fault, so waiting for that would accuse a correct one. */
-export function requireNoFault({ activeFamilies }: StepControls): void {
-  if (activeFamilies.length === 0) return;
+export function requireNoFault({ faults }: StepControls): void {
+  if (faults.active.length === 0) return;
   throw usageError(
-    `this needs a healed cluster, but ${activeFamilies.join(' and ')} is still active`,
+    `this needs a healed cluster, but ${faults.active.join(' and ')} is still active`,
     'await cluster.heal()',
   );
 }

@@ -20,7 +20,7 @@ class Background {
   readonly #unhealed = new Set<string>();
   /** The actions that have succeeded in this sweep. */
   readonly #working = new Set<string>();
-  #repeating = new AbortController();
+  #repeating: AbortController | undefined;
 
   constructor(controls: StepControls) {
     this.#controls = controls;
@@ -36,7 +36,7 @@ class Background {
     const dead = faultNodes.filter((node) => controls.record.crashed.has(node));
     const releases = dead.map((node) => holdExits?.(node));
     this.#begin(async () => {
-      const { type, value } = await controls.heal(family);
+      const { type, value } = await controls.faults.heal(family);
       const { after = {} } = evidenceOf(value);
       for (const [index, node] of dead.entries()) releases[index]?.(after[node] === 'dead');
       if (type !== 'ok') this.#unhealed.add(family);
@@ -48,28 +48,33 @@ class Background {
     const controls = this.#controls;
     const drawn = controls.environment.faultOf(action);
     const order = drawn.order.toSorted((a, b) => Number(b === node) - Number(a === node));
-    const { signal } = this.#repeating;
+    const { signal } = (this.#repeating ??= new AbortController());
     this.#begin(async () => {
       let hasBegun = false;
       let why: string | undefined;
       while (!signal.aborted) {
-        const { type, value } = await controls.attempt(action, { ...drawn, order });
+        const { type, value } = await controls.faults.attempt(action, { ...drawn, order });
         hasBegun ||= type !== 'fail';
         if (type === 'ok') this.#working.add(action);
         why ??= evidenceOf(value).why;
-        await controls.stop(action);
+        await controls.faults.stop(action);
         await controls.wait(repeatPauseSeconds);
       }
-      const works = this.#working.has(action) || controls.secondsOfStart(action) !== undefined;
+      const works =
+        this.#working.has(action) || controls.faults.secondsOfStart(action) !== undefined;
       if (!hasBegun || !works)
         controls.notReached(`${action} never succeeded${why ? `: ${why}` : ''}`);
     });
   }
 
+  get isRepeating(): boolean {
+    return this.#repeating !== undefined;
+  }
+
   /** An action that is running may end only once the cluster has been healed. */
   stopRepeating(): void {
-    this.#repeating.abort();
-    this.#repeating = new AbortController();
+    this.#repeating?.abort();
+    this.#repeating = undefined;
   }
 
   /** Call it when no fault is active. */
@@ -77,7 +82,7 @@ class Background {
     const tasks = this.#tasks;
     this.#tasks = [];
     await Promise.all(tasks);
-    for (const family of this.#unhealed) await this.#controls.stop(family);
+    for (const family of this.#unhealed) await this.#controls.faults.stop(family);
     this.#unhealed.clear();
   }
 

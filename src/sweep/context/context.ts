@@ -10,6 +10,7 @@ import type {
 import type { StepControls } from '../controls.ts';
 import { lagFollower } from '../steps/lag-follower.ts';
 import { slowSyncMs } from '../steps/node-faults.ts';
+import { Unreached } from '../unreached.ts';
 import {
   allowOptions,
   memberNamed,
@@ -32,7 +33,7 @@ export function scenarioContextOf(controls: StepControls, role: RoleNodes): Scen
     load: paceOf(controls),
     step(id, options) {
       faults.forgetEvents();
-      return controls.runStep(id, options);
+      return controls.host.runStep(id, options);
     },
     audit: () => awaitCheckpoint(controls, 'audit'),
   };
@@ -78,11 +79,11 @@ function clusterOf(controls: StepControls, main: RoleNodes, faults: ScriptFaults
     pause: (names) => hit('pause', names),
     async restart(names) {
       await faults.inject('restart', { order: targets(names) });
-      await controls.stop('restart');
+      await controls.faults.stop('restart');
     },
     slowDisk: (names, syncMs = slowSyncMs) =>
       hit('slow-disk', names, { syncMs: numberAtLeast(1, 'syncMs', syncMs) }),
-    shiftClock: (names, offsetMs) =>
+    shiftClock: (names, offsetMs = environment.clockJumpMs) =>
       hit('clock', names, {
         mode: 'offset',
         offsetMs: numberAtLeast(-Infinity, 'offsetMs', offsetMs),
@@ -91,7 +92,11 @@ function clusterOf(controls: StepControls, main: RoleNodes, faults: ScriptFaults
       faults.require('partition');
       // A later write to the same key would hide the loss of what the snapshot brings.
       controls.crashWrites.beforeCrash('half');
-      return (await lagFollower(controls, main)).nodes[0]!;
+      const { nodes, isBehind } = await lagFollower(controls, main);
+      if (!isBehind) throw new Unreached(`no write was accepted while ${nodes[0]} was cut off`);
+      // The script will heal the cut.
+      environment.snapshotSenders?.noteSnapshot();
+      return nodes[0]!;
     },
     burst(name, count) {
       const { role, node } = memberNamed(controls, main, name);
@@ -102,6 +107,10 @@ function clusterOf(controls: StepControls, main: RoleNodes, faults: ScriptFaults
     makeLeader(name) {
       const { role, node } = memberNamed(controls, main, name);
       return electNode(controls, role, node);
+    },
+    removeMember(name) {
+      const { role, node } = memberNamed(controls, main, name);
+      return faults.removeMember(role, node);
     },
     inject(family, fields, options = {}) {
       allowOptions(options, 'optional');
@@ -115,13 +124,13 @@ function clusterOf(controls: StepControls, main: RoleNodes, faults: ScriptFaults
 const paceOf = (controls: StepControls): ScenarioLoad => ({
   surge() {
     controls.driver.isHeld = false;
-    controls.surge();
+    controls.load.surge();
   },
   hold() {
     controls.driver.isHeld = true;
   },
   usual() {
     controls.driver.isHeld = false;
-    controls.calmDown();
+    controls.load.usual();
   },
 });

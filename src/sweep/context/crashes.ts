@@ -1,4 +1,5 @@
 /** `cluster.kill` and `cluster.losePower`: at once, or when the nodes get to a point. */
+import { present } from '../../core/data/present.ts';
 import { usageError } from '../../core/errors.ts';
 import { type CrashKind, parseCrashPoint } from '../../core/faults/crash-point.ts';
 import { allKept, isCrashState, linuxStates, randomState } from '../../core/faults/crash-state.ts';
@@ -55,15 +56,15 @@ async function crashAt(controls: StepControls, faults: ScriptFaults, crash: Cras
   const fault = {
     target: 'all',
     order,
-    at,
+    ...present({ at }),
     crash: kind,
     ...(kind === 'power-loss' && state !== randomState && { state: choice }),
     ...(typeof during === 'string'
       ? { during }
       : { actionMs: 1000 * secondsMaxIn(controls, crash) }),
-  };
+  } as const;
   faults.forgetEvents();
-  const crashing = controls.attempt('crash-point', fault);
+  const crashing = controls.faults.attempt('crash-point', fault);
   const leading = typeof during === 'function' && controls.wait(armSeconds).then(during);
   // The trap must be gone before the round ends, also if what leads to it has failed.
   await Promise.allSettled([crashing, leading]);

@@ -1,9 +1,12 @@
 /** Starts and ends the faults of one script. */
+import { memberChangeFamily } from '../../../nemeses/member-change/nemesis.ts';
 import { fields } from '../../core/data/fields.ts';
 import { usageError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
+import type { RoleNodes } from '../../core/model/topology.ts';
 import type { NodeNames } from '../../core/seams/scenario.ts';
 import type { StepControls } from '../controls.ts';
+import { ChangeStep, restoreMembers } from '../steps/membership/change-step.ts';
 import { Unreached } from '../unreached.ts';
 import { targetsNamed } from './arguments.ts';
 import { backgroundOf } from './background.ts';
@@ -30,32 +33,48 @@ export class ScriptFaults {
     if (order !== undefined && groups === undefined) targetsNamed(controls, order as NodeNames);
     const fault = controls.environment.completeFault(family, value, controls.random);
     this.forgetEvents();
-    await (isOptional ? controls.attempt(family, fault) : controls.start(family, fault));
-    if (controls.environment.isOneShot(family)) await controls.stop(family);
+    await (isOptional
+      ? controls.faults.attempt(family, fault)
+      : controls.faults.start(family, fault));
+    if (controls.environment.isOneShot(family)) await controls.faults.stop(family);
   }
 
   async heal(family?: string): Promise<void> {
     const controls = this.#controls;
     if (family !== undefined) this.require(family);
     const background = backgroundOf(controls);
-    background.stopRepeating();
+    if (family === undefined) background.stopRepeating();
     this.forgetEvents();
-    for (const each of this.#inHealingOrder(family)) await controls.stop(each);
-    if (controls.activeFamilies.length === 0) await background.finish();
+    for (const each of this.#inHealingOrder(family)) await controls.faults.stop(each);
+    const left = controls.faults.active.filter((each) => each !== memberChangeFamily);
+    if (family === undefined || (left.length === 0 && !background.isRepeating))
+      await background.finish();
+    const restores = family === undefined || family === memberChangeFamily;
+    if (restores && controls.faults.active.includes(memberChangeFamily))
+      await restoreMembers(controls);
   }
 
   async healExcept(family: string): Promise<void> {
     const controls = this.#controls;
     this.require(family);
     const kept = this.#inHealingOrder(family);
-    if (kept.length === 0) return this.heal();
-    const background = backgroundOf(controls);
-    background.stopRepeating();
     this.forgetEvents();
-    for (const each of this.#inHealingOrder().filter((active) => !kept.includes(active))) {
-      if (healedLast.has(each)) background.restartAfter(each);
-      else await controls.stop(each);
+    const ending = this.#inHealingOrder().filter(
+      (each) => !kept.includes(each) && !controls.environment.isOneShot(each),
+    );
+    for (const each of ending) {
+      if (kept.length > 0 && healedLast.has(each)) backgroundOf(controls).restartAfter(each);
+      else await controls.faults.stop(each);
     }
+  }
+
+  async removeMember(role: RoleNodes, node: NodeId): Promise<void> {
+    if (!this.#controls.environment.membership?.rosters.has(node))
+      throw usageError(`${node} cannot be removed`, 'declare `membership` for its role');
+    this.#requireDeclared(memberChangeFamily);
+    this.#requireDeclared('partition');
+    this.forgetEvents();
+    await new ChangeStep(this.#controls, role).removeCutOff(node);
   }
 
   repeat(action: string, node: NodeId): void {
@@ -93,19 +112,19 @@ export class ScriptFaults {
   /** A scenario may use any nemesis of its run, but a part of a step only those that it names. */
   #requireDeclared(family: string): void {
     this.require(family);
-    if (!this.#controls.hasDeclared(family))
+    if (!this.#controls.faults.declared.includes(family))
       throw usageError(`${family} is not in needs.faults`, `needs: { faults: ['${family}'] }`);
   }
 
-  /** The active nemeses that `family` stands for, or all. */
+  /** The active nemeses that `family` stands for, or all. Members return only after those. */
   #inHealingOrder(family?: string): string[] {
     // A crash at a point is a `kill` or a `power-loss` to the script.
     const isMeant = (active: string): boolean =>
       family === undefined ||
       active === family ||
       (active === 'crash-point' && healedLast.has(family));
-    return this.#controls.activeFamilies
-      .filter(isMeant)
+    return this.#controls.faults.active
+      .filter((active) => isMeant(active) && active !== memberChangeFamily)
       .toSorted((a, b) => Number(healedLast.has(a)) - Number(healedLast.has(b)));
   }
 }

@@ -85,7 +85,7 @@ export async function awaitCheckpoint(
 ): Promise<void> {
   requireNoFault(controls);
   controls.driver.isHeld = false;
-  if (await controls.checkpoint(upTo, step)) return;
+  if (await controls.host.checkpoint(upTo, step)) return;
   throw controls.mustStop()
     ? stopped()
     : new Unreached('the cluster did not recover', { isFinal: true });

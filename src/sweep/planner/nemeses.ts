@@ -1,4 +1,5 @@
 /** The nemeses of a sweep: those that its steps declare, maintenance tasks, and the user's own. */
+import { memberChangeFamily } from '../../../nemeses/member-change/nemesis.ts';
 import { nemeses } from '../../../nemeses/registry.ts';
 import { usageError } from '../../core/errors.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
@@ -45,7 +46,7 @@ export function sweptNemeses(
 }
 
 function nemesesOfScenarios({ sweep }: Swept, all: readonly Nemesis[]): Nemesis[] {
-  const names = all.map(({ family }) => family);
+  const names = [...all.map(({ family }) => family), memberChangeFamily];
   const scripts = [
     ...(sweep?.scenarios ?? []).map(({ name, needs }) => ({ kind: 'scenario', name, needs })),
     ...(sweep?.stepParts ?? []),

@@ -46,8 +46,18 @@ test('a cluster gets crashes, partitions, a catch-up and its maintenance, each o
 });
 
 test.each([
-  [{}, ['flipped-bit:each-file']],
-  [{ 'sweep.depth': 'all' }, ['flipped-bit:each-file', 'removed-file:each-file']],
+  [{}, ['flipped-bit:largest-file', 'flipped-bit:each-file']],
+  [{ 'sweep.depth': 'first' }, ['flipped-bit:each-file']],
+  [{ 'sweep.skip': 'flipped-bit:each-file' }, []],
+  [
+    { 'sweep.depth': 'all' },
+    [
+      'flipped-bit:largest-file',
+      'removed-file:largest-file',
+      'flipped-bit:each-file',
+      'removed-file:each-file',
+    ],
+  ],
   [{ 'sweep.only': 'removed-file:wal/*.wal' }, ['removed-file:wal/*.wal']],
   [{ 'sweep.skip': 'kill:follower,flipped-bit:db' }, []],
 ])('only the damage that a system survives is planned, with %j', (option, expected) => {

@@ -62,7 +62,7 @@ function stepsOfNemesis(
   { family, isOneShot, runsAlone, custom }: Nemesis,
   system: SweptSystem,
 ): Step[] {
-  const own = { family, target: 'any', role: undefined };
+  const own = { family, target: 'any', role: undefined } as const;
   const cell = { id: family, fault: 'alone', target: family, group: 'actions' };
   const alone: Step = {
     name: { ...cell, ...(custom && { isCustom: true }) },
@@ -114,13 +114,13 @@ function stepsOfNemesis(
 
 export const prepareAction = (controls: StepControls, family: string): Trigger => ({
   nodes: controls.environment.faultNodes,
-  approach: { actionMs: Math.ceil((controls.secondsOfStart(family) ?? 0) * 1000) },
+  approach: { actionMs: Math.ceil((controls.faults.secondsOfStart(family) ?? 0) * 1000) },
   mayRepeat: true,
   async fire(mayFail) {
-    await controls.start(family, controls.environment.faultOf(family), mayFail);
+    await controls.faults.start(family, controls.environment.faultOf(family), mayFail);
     await controls.wait(controls.environment.isOneShot(family) ? 0.3 : outageOfAnyRole(controls));
   },
-  finish: () => controls.stop(family),
+  finish: () => controls.faults.stop(family),
 });
 
 /** A lasting fault may hit any leader. */
@@ -128,11 +128,11 @@ const outageOfAnyRole = ({ environment, timings }: StepControls): number =>
   Math.max(...environment.roles.map((role) => timings.outageSeconds(role)));
 
 async function repeatUnderLoad(controls: StepControls, family: string): Promise<void> {
-  controls.surge();
+  controls.load.surge();
   const seconds = controls.stopwatch();
   for (let count = 0; count < repeats.min || seconds() < repeats.seconds; count++) {
-    await controls.start(family, controls.environment.faultOf(family), true);
-    await controls.stop(family);
+    await controls.faults.start(family, controls.environment.faultOf(family), true);
+    await controls.faults.stop(family);
     await controls.wait(0.05);
   }
 }
@@ -142,9 +142,9 @@ async function killAllDuring(controls: StepControls, family: string): Promise<vo
   const trigger = prepareAction(controls, family);
   const order = controls.environment.nodesAllowing(killOfAll);
   const crash = async (): Promise<void> => {
-    await controls.wait((controls.secondsOfStart(family) ?? defaultActionSeconds) / 2);
-    await controls.start('kill', { target: 'all', order });
-    await controls.stop('kill');
+    await controls.wait((controls.faults.secondsOfStart(family) ?? defaultActionSeconds) / 2);
+    await controls.faults.start('kill', { target: 'all', order });
+    await controls.faults.stop('kill');
   };
   await Promise.all([trigger.fire(true), crash()]);
   await trigger.finish(true);
@@ -162,8 +162,9 @@ async function raceWithCatchUps(
   const { record, environment } = controls;
   await repeatDuringCatchUp(controls, family, role);
   if (!environment.isRealTime || record.missed !== undefined) return;
-  if (!(await controls.checkpoint('audit'))) return;
-  const period = (controls.secondsOfStart(family) ?? defaultActionSeconds) + eventDelaySeconds;
+  if (!(await controls.host.checkpoint('audit'))) return;
+  const period =
+    (controls.faults.secondsOfStart(family) ?? defaultActionSeconds) + eventDelaySeconds;
   await performStep(controls, {
     run: () => repeatDuringCatchUp(controls, family, role, period / 2),
   });
@@ -182,7 +183,7 @@ async function repeatDuringCatchUp(
   delaySeconds = 0,
 ): Promise<void> {
   const catchUp = await lagFollower(controls, role);
-  const follower = { target: 'one', order: catchUp.nodes };
+  const follower = { target: 'one', order: catchUp.nodes } as const;
   const fault = controls.environment.faultOf(family);
   const isLagging = (node: NodeId): boolean => catchUp.nodes.includes(node);
   const order = [
@@ -191,12 +192,12 @@ async function repeatDuringCatchUp(
   ];
   // On a slow disk, the action is running most of the time.
   const hasSlowDisk = controls.environment.canInject('slow-disk');
-  if (hasSlowDisk) await controls.start('slow-disk', { ...follower, syncMs: slowSyncMs });
+  if (hasSlowDisk) await controls.faults.start('slow-disk', { ...follower, syncMs: slowSyncMs });
   const state = { hasCaughtUp: false };
   const repeat = async (): Promise<void> => {
     do {
-      await controls.start(family, { ...fault, order }, true);
-      await controls.stop(family);
+      await controls.faults.start(family, { ...fault, order }, true);
+      await controls.faults.stop(family);
       await controls.wait(eventDelaySeconds);
     } while (!state.hasCaughtUp);
   };
@@ -206,9 +207,9 @@ async function repeatDuringCatchUp(
     await catchUp.fire(false);
     await catchUp.finish(false);
     state.hasCaughtUp = true;
-    await controls.start('kill', follower);
-    if (hasSlowDisk) await controls.stop('slow-disk');
-    await controls.stop('kill');
+    await controls.faults.start('kill', follower);
+    if (hasSlowDisk) await controls.faults.stop('slow-disk');
+    await controls.faults.stop('kill');
   };
   await Promise.all([repeat(), reconnectAndKill()]);
 }

@@ -82,13 +82,13 @@ async function readAfterBound(controls: StepControls, cutOff?: NodeId): Promise<
     return controls.miss('the workload cannot read a given key');
   const keys = await keysWrittenNext(controls);
   if (keys.length === 0) return;
-  controls.lull();
+  controls.load.lull();
   await controls.lastUntil(() => controls.mustStop(), reads.staleMsMax / 1000);
   const nodes = environment.roles
     .flatMap((role) => (role.servesClients ? role.nodes : []))
     .filter((node) => !environment.withoutClients.includes(node));
   const results = await runRound(controls, { keys, nodes, threadsPerNode: 2, operationOf: readOf });
-  controls.calmDown();
+  controls.load.usual();
   if (cutOff && nodes.includes(cutOff) && !results.some((each) => each.completion.node === cutOff))
     return controls.miss(`no client asked ${cutOff}`);
   const during = cutOff === undefined ? '' : `, while ${cutOff} was cut off`;
@@ -106,5 +106,5 @@ async function keysWrittenNext(controls: StepControls): Promise<Key[]> {
   const { listeners } = controls.environment;
   listeners.add(noteWrite);
   using _listener = { [Symbol.dispose]: () => void listeners.delete(noteWrite) };
-  return (await controls.requireWrites(writesWanted)) ? [...keys] : [];
+  return (await controls.load.requireWrites(writesWanted)) ? [...keys] : [];
 }

@@ -27,8 +27,8 @@ const clockStep = (name: string, direction: 1 | -1): StepDefinition =>
       const aim = aimAt(target, await controls.membersOf(role));
       const offsetMs = direction * controls.environment.clockJumpMs;
       await cluster.inject('clock', { ...aim, mode: 'offset', offsetMs });
-      await controls.loadFor(1);
-      controls.lull();
+      await controls.load.work(1);
+      controls.load.lull();
       await controls.lastUntil(() => controls.mustStop(), skewSeconds - 1);
     },
   });

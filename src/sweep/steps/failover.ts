@@ -131,7 +131,7 @@ export async function awaitNewLeader(
 ): Promise<NodeId | undefined> {
   const { environment, timings } = controls;
   const seconds = controls.stopwatch();
-  using _trickle = controls.trickleSoon();
+  using _trickle = controls.load.trickleSoon();
   let leader = old;
   const isReplaced = async (): Promise<boolean> => {
     leader = (await environment.leaderOf(role)) ?? old;
@@ -193,7 +193,7 @@ export async function awaitWritesElsewhere(
   // Without a status, only this wait shows a slow failover.
   if (seconds() > timings.outageSeconds(role) + environment.operationTimeoutSeconds)
     noteFailover(controls, role, seconds());
-  await controls.loadFor(moreWritesSeconds, () => count() >= writesWanted);
+  await controls.load.work(moreWritesSeconds, () => count() >= writesWanted);
   return count();
 }
 
@@ -208,17 +208,17 @@ export async function awaitRequestsAt(controls: StepControls, node: NodeId): Pro
   await controls.wait(overlapSeconds);
   // The node's clients may all be waiting for an earlier request, and draw a write next.
   const secondsMax = 4 * environment.operationTimeoutSeconds;
-  if (!(await controls.waitForClients(() => wanted.has(node), secondsMax))) return 0;
+  if (!(await controls.load.waitForClients(() => wanted.has(node), secondsMax))) return 0;
   // A node may serve stale data only once its own requests have timed out. A paused one must find
   // its reads still open when it wakes.
-  const isPaused = controls.activeFamilies.includes('pause');
-  if (!isPaused && !(await controls.waitForClients(traffic.watchOpen(), secondsMax))) return 0;
+  const isPaused = controls.faults.active.includes('pause');
+  if (!isPaused && !(await controls.load.waitForClients(traffic.watchOpen(), secondsMax))) return 0;
   return requestsAt.get(node) ?? 0;
 }
 
 function noteFailover(controls: StepControls, role: RoleNodes, seconds: number): void {
-  const { timings, activeFamilies, environment } = controls;
-  const isSilent = activeFamilies.includes('partition') || activeFamilies.includes('pause');
+  const { timings, faults, environment } = controls;
+  const isSilent = faults.active.includes('partition') || faults.active.includes('pause');
   const usual = timings.usualIfFarShorter(role, { seconds, isSilent });
   if (usual !== undefined) {
     const summary = `a failover took ${seconds.toFixed(1)} s, and the earlier ones at most ${usual.toFixed(1)} s`;

@@ -11,11 +11,16 @@ import type { Trigger } from './triggers.ts';
 /** Without declared events, a follower misses this many writes, or those of this many seconds. */
 const lag = { writes: 1000, seconds: 4 };
 
+interface CatchUp extends Trigger {
+  /** False if no write was accepted without the follower. */
+  readonly isBehind: boolean;
+}
+
 /**
  * Cuts a follower off until it needs a snapshot. Firing reconnects it. The others must take two
  * snapshots each: after the first, a log usually keeps some entries for slow followers.
  */
-export async function lagFollower(controls: StepControls, role: RoleNodes): Promise<Trigger> {
+export async function lagFollower(controls: StepControls, role: RoleNodes): Promise<CatchUp> {
   const { environment, traffic } = controls;
   await restartSnapshotSenders(controls, role);
   const { order, scope } = await controls.membersOf(role);
@@ -23,37 +28,38 @@ export async function lagFollower(controls: StepControls, role: RoleNodes): Prom
   const others = order.slice(1);
   const countAt = (name: string, nodes: typeof order) => environment.countEvent(name, nodes);
   const boundSeconds = environment.recoveryBoundSeconds;
-  const aim = { shape: 'one', ...scope, ...backingOf(role) };
+  const aim = { shape: 'one', ...scope, ...backingOf(role) } as const;
   // After a black hole, TCP would deliver what was sent meanwhile, and no snapshot would be needed.
-  await controls.start('partition', { ...aim, mode: 'disconnect', order });
+  await controls.faults.start('partition', { ...aim, mode: 'disconnect', order });
   const window = traffic.fromNow();
-  controls.surge();
+  controls.load.surge();
   const takenBefore = countAt(snapshotTaken, others);
   const installedBefore = countAt(snapshotInstalled, follower);
   if (takenBefore === undefined)
-    await controls.loadFor(lag.seconds, () => window.writesAcceptedElsewhere([]) >= lag.writes);
+    await controls.load.work(lag.seconds, () => window.writesAcceptedElsewhere([]) >= lag.writes);
   else {
     const wanted = takenBefore + 2 * others.length;
-    await controls.loadFor(boundSeconds, () => countAt(snapshotTaken, others)! >= wanted);
+    await controls.load.work(boundSeconds, () => countAt(snapshotTaken, others)! >= wanted);
   }
   const missedWrites = (): number => window.writesAcceptedElsewhere(follower);
   // Some systems accept no write until they have given up on the follower.
   if (missedWrites() === 0) await awaitWritesElsewhere(controls, role, follower[0]!);
-  if (missedWrites() > 0 || traffic.writes === 0)
-    controls.observe(`${follower[0]} missed ${counted(missedWrites(), 'write')}`);
-  controls.calmDown();
+  const isBehind = missedWrites() > 0 || traffic.writes === 0;
+  if (isBehind) controls.observe(`${follower[0]} missed ${counted(missedWrites(), 'write')}`);
+  controls.load.usual();
   const isInstalled = (): boolean => countAt(snapshotInstalled, follower) !== installedBefore;
   return {
     nodes: follower,
+    isBehind,
     fire() {
       environment.snapshotSenders?.noteSnapshot();
-      return controls.stop('partition');
+      return controls.faults.stop('partition');
     },
     async finish(hasCrashed) {
       // A node may complete the installation when it restarts, without the event.
       if (hasCrashed) return;
       if (installedBefore === undefined) return controls.wait(1);
-      await controls.loadFor(controls.timings.restartSecondsMax() / 2, isInstalled);
+      await controls.load.work(controls.timings.restartSecondsMax() / 2, isInstalled);
       if (!isInstalled())
         controls.miss(`${follower[0]} did not reach the event ${snapshotInstalled}`);
     },
@@ -82,8 +88,8 @@ async function restartSnapshotSenders(controls: StepControls, role: RoleNodes): 
   );
   if (senders.length === 0) return;
   // Otherwise a restarted node might need a snapshot itself.
-  controls.lull();
+  controls.load.lull();
   await restartNodes(controls, senders);
-  controls.calmDown();
-  await controls.requireWrites(5);
+  controls.load.usual();
+  await controls.load.requireWrites(5);
 }

@@ -1,5 +1,4 @@
 /** The steps that degrade the links within a role, and those of its clients. */
-import type { NemesisName } from '../../../nemeses/registry.ts';
 import { clientsHost } from '../../core/model/ids.ts';
 import { usesEnv } from '../../core/model/roles.ts';
 import { hasSilentPeers } from '../../core/model/seen-traffic.ts';
@@ -10,9 +9,17 @@ import { hasPeerLinks, isJoint } from '../planner/system.ts';
 
 const degradedSeconds = 2;
 
+/** The fields of each nemesis, besides its target. */
+export const linkDegradations = {
+  'slow-link': { kind: 'delay', latencyMs: 100, jitterMs: 50 },
+  'flaky-link': { kind: 'break', afterBytes: 2000 },
+  'lost-reply': { mode: 'reset', share: 0.2 },
+} as const;
+export type LinkDegradation = keyof typeof linkDegradations;
+
 const hasOwnClients = (role: RoleNodes): boolean => role.servesClients && !isJoint(role);
 
-const linkStep = (name: NemesisName, family: string, fields: object): Omit<RoleStep, 'manual'> => ({
+const linkStep = (name: LinkDegradation, family: string): Omit<RoleStep, 'manual'> => ({
   name,
   family,
   target: (role) => [
@@ -25,23 +32,23 @@ const linkStep = (name: NemesisName, family: string, fields: object): Omit<RoleS
   seconds: 3,
   async run({ controls, role, target }) {
     const { order, scope } = await controls.membersOf(role);
-    const value = { ...fields, target, ...scope, order };
-    await controls.underFault({ family: name, value, seconds: degradedSeconds });
+    const value = { ...linkDegradations[name], target, ...scope, order };
+    await controls.host.underFault({ family: name, value, seconds: degradedSeconds });
   },
 });
 
 export const slowLinks = defineStep({
-  ...linkStep('slow-link', 'slow links', { kind: 'delay', latencyMs: 100, jitterMs: 50 }),
+  ...linkStep('slow-link', 'slow links'),
   manual: { ids: ['slow-link:peers'], what: 'Connections are slow' },
 });
 
 export const flakyLinks = defineStep({
-  ...linkStep('flaky-link', 'broken links', { kind: 'break', afterBytes: 2000 }),
+  ...linkStep('flaky-link', 'broken links'),
   manual: { ids: ['flaky-link:clients'], what: 'Connections break again and again' },
 });
 
 export const lostReplies = defineStep({
-  ...linkStep('lost-reply', 'lost replies', { mode: 'reset', share: 0.2 }),
+  ...linkStep('lost-reply', 'lost replies'),
   manual: {
     ids: ['lost-reply:peers'],
     what: 'Requests arrive, but some replies are lost',
@@ -62,6 +69,6 @@ export const clientCuts = defineStep({
   appliesTo: (role) => hasOwnClients(role) && role.external !== true,
   run({ controls, role: { nodes } }) {
     const value = { groups: [[clientsHost], nodes], mode: 'blackhole', order: nodes };
-    return controls.underFault({ family: 'partition', value, seconds: degradedSeconds });
+    return controls.host.underFault({ family: 'partition', value, seconds: degradedSeconds });
   },
 });

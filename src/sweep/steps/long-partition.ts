@@ -26,9 +26,9 @@ export const longPartition = defineStep({
     const { order, scope } = await controls.membersOf(role);
     const seconds = controls.stopwatch();
     // After a black hole, TCP's backoff would delay the recovery by up to a minute.
-    const aim = { shape: 'one', mode: 'disconnect', ...scope, ...backingOf(role) };
-    await controls.start('partition', { ...aim, order });
-    await controls.loadFor(loadSeconds);
+    const aim = { shape: 'one', mode: 'disconnect', ...scope, ...backingOf(role) } as const;
+    await controls.faults.start('partition', { ...aim, order });
+    await controls.load.work(loadSeconds);
     // Without requests, no client notices a connection that has gone stale.
     load.hold();
     await controls.lastUntil(() => controls.mustStop(), cutSeconds - loadSeconds, 500);

@@ -30,31 +30,31 @@ export async function startWithoutNames(controls: StepControls, role: RoleNodes)
   const { order, scope } = await followersFirst(controls, role, (node) => named.includes(node));
   const stopped = order.slice(0, minorityOf(role));
   const peer = order[stopped.length]!;
-  const aim = { target: 'minority', ...scope, order };
+  const aim = { target: 'minority', ...scope, order } as const;
   const down = stopped.join(' and ');
   const restartSeconds = controls.timings.restartSecondsMax();
   const wasLookedUp = async (): Promise<boolean> =>
     (await names.lookUps()).some(({ to, failures }) => stopped.includes(to) && failures > 0);
 
-  await controls.start('unresolved-name', aim);
+  await controls.faults.start('unresolved-name', aim);
   // The others must first notice the loss, or a dynamic quorum would lose two members at once.
   if (!(await awaitWrite(controls, stopped, controls.timings.failoverSecondsMax(role)))) {
     controls.miss(`no write was accepted while ${down} stayed down`);
-    return controls.stop('unresolved-name');
+    return controls.faults.stop('unresolved-name');
   }
-  await controls.start('unresolved-name', { ...aim, peer });
+  await controls.faults.start('unresolved-name', { ...aim, peer });
   // A node may retry a look-up for a while, and then start without it.
   const failure = await whyNotServing(controls, peer, restartSeconds + nameCacheSecondsMax);
   if (!(await wasLookedUp())) controls.miss(`no node looked up ${down} during the outage`);
   else if (failure === undefined) controls.observe(`${peer} started while ${down} did not resolve`);
   else {
-    await controls.start('unresolved-name', { ...aim, peer, resolves: true });
+    await controls.faults.start('unresolved-name', { ...aim, peer, resolves: true });
     if ((await whyNotServing(controls, peer, restartSeconds)) === undefined) {
       const summary = `${peer} cannot rejoin while the name of a stopped peer (${down}) does not resolve: ${failure}; it rejoins if that peer is down and its name resolves`;
       report(controls, role, { type: 'needs-peer-name', summary, isCertain: true });
     } else controls.miss(`${peer} does not rejoin without ${down}, even if all names resolve`);
   }
-  await controls.stop('unresolved-name');
+  await controls.faults.stop('unresolved-name');
 }
 
 /** Waits for a restarted node to respond, and then for a write. */
@@ -85,14 +85,14 @@ export async function moveNeededNode(controls: StepControls, role: RoleNodes): P
   const moved = order[0]!;
   const cut = order.slice(1, 1 + minorityOf(role));
   const groups = [cut, order.filter((node) => !cut.includes(node))];
-  const partition = { groups, mode: 'blackhole', order };
+  const partition = { groups, mode: 'blackhole', order } as const;
 
-  await controls.start('partition', partition);
+  await controls.faults.start('partition', partition);
   const before = controls.traffic.fromNow();
   const survivesCut = await awaitWrite(controls, cut, controls.timings.failoverSecondsMax(role));
   await controls.wait(holdSeconds);
   const writers = [...before.acceptedWritesAt.keys()].filter((node) => !cut.includes(node));
-  await controls.stop('partition');
+  await controls.faults.stop('partition');
   if (!survivesCut) return controls.miss(`no write was accepted without ${cut.join(' and ')}`);
   await controls.until(
     'the nodes had settled',
@@ -101,7 +101,7 @@ export async function moveNeededNode(controls: StepControls, role: RoleNodes): P
     pollMs,
   );
 
-  const { type } = await controls.start('new-address', { target: 'one', ...scope, order });
+  const { type } = await controls.faults.start('new-address', { target: 'one', ...scope, order });
   const hasStarted = async (): Promise<boolean> =>
     (await names.undoIfPinned(moved)) ||
     (await nodes.state(moved)) === 'dead' ||
@@ -112,12 +112,12 @@ export async function moveNeededNode(controls: StepControls, role: RoleNodes): P
     await controls.lastUntil(hasStarted, secondsToFollow(controls), pollMs);
     if (await names.undoIfPinned(moved)) controls.miss(whyPinned(moved));
     else if ((await nodes.state(moved)) !== 'dead') {
-      await controls.start('partition', partition);
+      await controls.faults.start('partition', partition);
       await judgeMove(controls, role, { moved, cut, writers });
-      await controls.stop('partition');
+      await controls.faults.stop('partition');
     }
   }
-  await controls.stop('new-address');
+  await controls.faults.stop('new-address');
   if (controls.record.observed !== undefined) await warnOfOldAddress(controls, role, moved);
 }
 

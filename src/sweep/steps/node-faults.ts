@@ -14,7 +14,7 @@ export async function writeOnce(controls: StepControls, share: 'half' | 'all'): 
   const { crashWrites } = controls;
   const { count, seconds, pollMs } = lastWrites;
   if (crashWrites.beforeCrash(share))
-    await controls.loadFor(seconds, () => crashWrites.accepted >= count, pollMs);
+    await controls.load.work(seconds, () => crashWrites.accepted >= count, pollMs);
 }
 
 /**
@@ -23,13 +23,13 @@ export async function writeOnce(controls: StepControls, share: 'half' | 'all'): 
  */
 export async function finishWrites(controls: StepControls): Promise<void> {
   await writeOnce(controls, 'all');
-  await controls.holdLoad();
+  await controls.load.hold();
 }
 
 export async function restartNodes(
   controls: StepControls,
   order: readonly NodeId[],
 ): Promise<void> {
-  await controls.start('restart', { order });
-  await controls.stop('restart');
+  await controls.faults.start('restart', { order });
+  await controls.faults.stop('restart');
 }

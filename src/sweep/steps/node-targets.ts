@@ -1,5 +1,6 @@
 /** Which nodes of a role a step hits. */
 import { isReplicated } from '../../../nemeses/roles.ts';
+import type { TargetedFault } from '../../../nemeses/targets.ts';
 import { majorityOf } from '../../core/model/ids.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
 import type { RoleMembers } from '../controls.ts';
@@ -27,7 +28,7 @@ export const effectOnNodes = ({ nodes }: RoleNodes, target: string): string =>
   target === 'majority' && majorityOf(nodes.length) === nodes.length ? 'all' : target;
 
 /** The fields of a `start` that select the target. A majority includes the leader. */
-export function aimAt(target: NodeTarget, { order, scope }: RoleMembers): object {
+export function aimAt(target: NodeTarget, { order, scope }: RoleMembers): TargetedFault {
   if (target === 'follower') return { target: 'one', ...scope, order };
   return { target, ...scope, order: order.toReversed() };
 }

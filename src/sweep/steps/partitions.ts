@@ -105,7 +105,7 @@ async function cutShape(context: ScriptContext<PartitionShapeName>): Promise<voi
   const { environment, timings } = controls;
   const { order, scope } = await controls.membersOf(role);
   const aim = { shape, ...scope, ...backingOf(role) };
-  const fault = await controls.start('partition', { ...aim, mode: 'blackhole', order });
+  const fault = await controls.faults.start('partition', { ...aim, mode: 'blackhole', order });
   // A leader that cannot commit and does not step down shows only after the declared bound.
   const stallSeconds = shape === 'deaf-leader' ? (environment.stallSecondsMax ?? 0) : 0;
   const expectation = expectationOf(context);
@@ -131,7 +131,7 @@ async function cutEachNode({ cluster, until, controls, role }: ScriptContext): P
     if ((await requireWritesWithout(controls, role, node)) > 0) replaced.push(node);
     if (role.servesClients) await awaitRequestsAt(controls, node);
     await cluster.heal('partition');
-    if (!(await controls.requireWrites(5))) return;
+    if (!(await controls.load.requireWrites(5))) return;
     // The others accept writes before this node has rejoined. The next cut would then leave no
     // majority, and the system would be blamed for it.
     if (node !== turns.at(-1)) await until.recovered();

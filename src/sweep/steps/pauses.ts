@@ -27,7 +27,10 @@ export const pauses = defineStep({
   }),
   async run(context) {
     const { cluster, until, controls, role, target } = context;
-    const fault = await controls.start('pause', aimAt(target, await controls.membersOf(role)));
+    const fault = await controls.faults.start(
+      'pause',
+      aimAt(target, await controls.membersOf(role)),
+    );
     if (target === 'leader') await outlastLeader(controls, role, expectationOf(context), fault);
     else await until.elapsed(controls.timings.outageSeconds(role));
     await cluster.heal('pause');

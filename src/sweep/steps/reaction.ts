@@ -31,7 +31,7 @@ async function awaitMissingMember(
       ? noticeSecondsMax
       : Math.max(2 * slowest, controls.timings.outageSeconds(role));
   const seconds = controls.stopwatch();
-  using _trickle = controls.trickleSoon();
+  using _trickle = controls.load.trickleSoon();
   const hasNoticed = (): boolean => controls.mustStop() || views.lacksMember(role);
   const took = (await controls.waitFor(hasNoticed, secondsMax)) ? seconds() : 0;
   views.noticeSeconds.set(role.name, Math.max(took, slowest ?? 0));

@@ -5,8 +5,9 @@
 import type { StepDefinition } from '../step.ts';
 import { actionSteps } from './actions.ts';
 import { boundedReads } from './bounded-reads.ts';
-import { catchUps } from './catch-up.ts';
+import { catchUp } from './catch-up.ts';
 import { clockJumps } from './clocks.ts';
+import { killInCatchUp, killOfSuccessor } from './composed/named.ts';
 import { composedSteps } from './composed/steps.ts';
 import { fullDisk } from './crashes/full-disk.ts';
 import { killAndPowerLoss, killReadAndPowerLoss } from './crashes/kill-and-power-loss.ts';
@@ -35,7 +36,7 @@ import { lostRoleReplies, outages, slowRoleLinks } from './role-links.ts';
 import { eventSteps } from './rules/event-steps.ts';
 import { holderSteps } from './rules/holder-steps.ts';
 import { stormStep } from './storm/storm-step.ts';
-import { successions } from './successions.ts';
+import { succession } from './succession.ts';
 import { userScenarios } from './user/user-steps.ts';
 
 export const clusterSteps: readonly StepDefinition[] = [
@@ -73,8 +74,10 @@ export const clusterSteps: readonly StepDefinition[] = [
   flakyLinks,
   clientCuts,
   ...crashesInRecovery,
-  ...successions,
-  ...catchUps,
+  killOfSuccessor,
+  succession,
+  catchUp,
+  killInCatchUp,
   composedSteps,
   outages,
   writeDuringSync,

@@ -71,9 +71,9 @@ export const upgrades = defineStep({
   appliesTo: ({ name }, { resolved }) => resolved.system.roles[name]?.next !== undefined,
   async run({ cluster, controls, role }) {
     const { order } = await controls.membersOf(role);
-    const { type } = await controls.start('upgrade', { order, back: false });
+    const { type } = await controls.faults.start('upgrade', { order, back: false });
     controls.record.isFinal = true;
-    if (type === 'ok' && (await controls.requireWrites(5)))
+    if (type === 'ok' && (await controls.load.requireWrites(5)))
       controls.observe(`the next version runs on ${role.nodes.join(', ')}`);
     await cluster.heal('upgrade');
   },

@@ -113,7 +113,7 @@ async function cutRoles(
   // The presumed leader goes first, because only one wait in vain gets the whole patience.
   for (const node of order.toReversed()) {
     await cutDuring([node], () => holdForOutage(node));
-    if (!(await controls.requireWrites(5))) return;
+    if (!(await controls.load.requireWrites(5))) return;
   }
   controls.observe(`each node was cut off for at least ${outageSeconds.toFixed(1)} s`);
 }

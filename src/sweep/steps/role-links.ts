@@ -33,7 +33,7 @@ export const timedStep = (
   aliases: ends.map((end) => `${fault.family}:${end}`),
   seconds: fault.seconds + afterFaultSeconds,
   ...traits,
-  run: (controls) => controls.underFault(fault),
+  run: (controls) => controls.host.underFault(fault),
 });
 
 interface LinkStep extends Pick<StepDefinition, 'name' | 'family' | 'manuals'> {

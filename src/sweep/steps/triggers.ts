@@ -30,9 +30,9 @@ export const prepareLoad = (controls: StepControls, waitSeconds = 0): Trigger =>
   nodes: controls.environment.faultNodes,
   approach: { actionMs: Math.ceil(waitSeconds * 1000) },
   async fire(_mayFail, hasEnded) {
-    if (hasEnded?.() !== true) controls.surge();
+    if (hasEnded?.() !== true) controls.load.surge();
   },
-  finish: async () => controls.calmDown(),
+  finish: async () => controls.load.usual(),
 });
 
 export async function runTrigger(trigger: Trigger): Promise<void> {
@@ -66,8 +66,8 @@ export async function startAtPoint(
 ): Promise<Entry> {
   let hasEnded = false;
   await trigger.fire(true, () => hasEnded);
-  const completion = await controls.attempt(family, { ...fault, ...trigger.approach });
+  const completion = await controls.faults.attempt(family, { ...fault, ...trigger.approach });
   hasEnded = true;
-  controls.calmDown();
+  controls.load.usual();
   return completion;
 }

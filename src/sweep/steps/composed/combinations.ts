@@ -5,14 +5,27 @@ export type Combination = readonly [Situation, Fault, Ending];
 
 export const nameOf = (parts: Combination): string => parts.map(({ name }) => name).join('+');
 
-/** Every situation with every fault and ending. */
+export const familiesOfPart = ({ needs }: StepPart): string[] =>
+  (needs?.faults ?? []).map((word) => word.split(':', 1)[0]!);
+
+/** Any other nemesis has one fault at a time. */
+const stacking = new Set(['partition', 'kill', 'power-loss', 'pause']);
+
+const canFollow = (situation: Situation, fault: Fault): boolean =>
+  familiesOfPart(fault).every(
+    (family) => stacking.has(family) || !familiesOfPart(situation).includes(family),
+  );
+
+/** Every situation with every fault that can follow it, and every ending. */
 export function combinationsOf(parts: readonly StepPart[]): Combination[] {
   const faults = parts.filter((part) => part.kind === 'fault');
   const endings = parts.filter((part) => part.kind === 'ending');
   return parts
     .filter((part) => part.kind === 'situation')
     .flatMap((situation) =>
-      faults.flatMap((fault) => endings.map((ending): Combination => [situation, fault, ending])),
+      faults
+        .filter((fault) => canFollow(situation, fault))
+        .flatMap((fault) => endings.map((ending): Combination => [situation, fault, ending])),
     );
 }
 

@@ -38,6 +38,17 @@ export const pause = defineFault({
   },
 });
 
+export const restart = defineFault({
+  name: 'restart',
+  description: "The situation's faults end, and the victim is shut down gracefully and restarted",
+  needs: { faults: ['restart:all'] },
+  async inject({ cluster }, { victim }) {
+    // It may not get ready without its peers.
+    await cluster.healExcept('restart');
+    await cluster.restart(victim);
+  },
+});
+
 export const powerLossOfAll = defineFault({
   name: 'power-loss-all',
   description: 'All nodes of the role lose power',

@@ -1,4 +1,5 @@
 /** Finds the parts that suit a role: dsp's own for its events and actions, and the user's. */
+import { memberChangeFamily } from '../../../../nemeses/member-change/nemesis.ts';
 import { usageError } from '../../../core/errors.ts';
 import { usesEnv } from '../../../core/model/roles.ts';
 import { declaredRolesIn } from '../../../core/model/seen-traffic.ts';
@@ -8,6 +9,8 @@ import type { StepPart } from '../../../core/seams/step-parts.ts';
 import { nearestHint } from '../../../core/text/nearest.ts';
 import { roleDeclarationOf } from '../../../run/events/declarations.ts';
 import type { SweptSystem } from '../../planner/system.ts';
+import { whyNoMemberChange } from '../membership/scenarios.ts';
+import { familiesOfPart } from './combinations.ts';
 import { builtInParts } from './registry.ts';
 
 /** With `everyEvent`, also for the events that no load is known to cause. */
@@ -23,9 +26,10 @@ export function partsOf(
   const events = declared.filter((name) => name !== snapshotInstalled && isOfLoad(name));
   const parts = [...builtInParts(events, actionsOf(role, system)), ...stepParts];
   for (const part of stepParts) validate(part, parts, system);
-  return parts.filter(
-    ({ needs }) => needs?.events?.every((name) => declared.includes(name)) ?? true,
-  );
+  const mayChangeMembers = whyNoMemberChange(role, system) === undefined;
+  return parts
+    .filter(({ needs }) => needs?.events?.every((name) => declared.includes(name)) ?? true)
+    .filter((part) => mayChangeMembers || !familiesOfPart(part).includes(memberChangeFamily));
 }
 
 /** The demos declare none, and a simulation counts none. */

@@ -45,7 +45,7 @@ export async function playCombination(
     await play(ending, (calls) => ending.finish(calls, cast));
     load.usual();
     await cluster.heal();
-    if (round >= rounds || !(await controls.checkpoint('audit'))) return;
+    if (round >= rounds || !(await controls.host.checkpoint('audit'))) return;
     controls.crashWrites.reset();
   }
 }

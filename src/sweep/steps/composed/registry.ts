@@ -1,13 +1,25 @@
 /** The parts of composed steps. A new one is a definition and a line here. */
 import type { StepPart } from '../../../core/seams/step-parts.ts';
+import { clock, diskFull, flakyLink, lostReply, slowDisk, slowLink } from './degradations.ts';
 import { peerAway, quietRestart, victimLeads } from './endings.ts';
-import { action, cut, kill, killOfAll, pause, powerLoss, powerLossOfAll } from './faults.ts';
+import {
+  action,
+  cut,
+  kill,
+  killOfAll,
+  pause,
+  powerLoss,
+  powerLossOfAll,
+  restart,
+} from './faults.ts';
 import {
   afterEvent,
+  catchingUp,
   duringAction,
   justElected,
   justInstalled,
   longTail,
+  memberRemoved,
   onlyCopy,
   stalledFollowers,
 } from './situations.ts';
@@ -16,9 +28,11 @@ import {
 export const builtInParts = (events: readonly string[], actions: readonly string[]): StepPart[] => [
   onlyCopy,
   longTail,
+  catchingUp,
   justInstalled,
   justElected,
   stalledFollowers,
+  memberRemoved,
   ...events.map(afterEvent),
   ...actions.map(duringAction),
 
@@ -28,6 +42,13 @@ export const builtInParts = (events: readonly string[], actions: readonly string
   pause,
   powerLossOfAll,
   killOfAll,
+  restart,
+  clock,
+  slowDisk,
+  diskFull,
+  slowLink,
+  flakyLink,
+  lostReply,
   ...actions.map(action),
 
   peerAway,

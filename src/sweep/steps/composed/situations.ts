@@ -3,13 +3,14 @@ import { counted } from '../../../../checkers/claims/shown.ts';
 import { defineSituation } from '../../../config/definitions/define-step-part.ts';
 import { snapshotInstalled, snapshotTaken } from '../../../core/model/system-events.ts';
 import type { Situation } from '../../../core/seams/step-parts.ts';
-import { largestMinorityOf, without } from './nodes.ts';
+import { largestMinorityOf, peersOf, without } from './nodes.ts';
 
 const writesWithoutPeer = 20;
 /** Longer than common election timeouts. */
 const stalledSyncMs = 2000;
 const stalledWrites = 12;
 const eventSecondsMax = 10;
+const transferBeginsSeconds = 0.1;
 
 export const onlyCopy = defineSituation({
   name: 'only-copy',
@@ -63,34 +64,46 @@ export const longTail = defineSituation({
   },
 });
 
+export const catchingUp = defineSituation({
+  name: 'catching-up',
+  description: 'A follower that is far enough behind to need a snapshot has just been reconnected',
+  needs: { faults: ['partition'] },
+  async reach({ cluster, until }) {
+    const victim = await cluster.lagFollower();
+    const peers = await peersOf(cluster, victim);
+    await cluster.heal('partition');
+    await until.elapsed(transferBeginsSeconds);
+    return { victim, peers, evidence: `${victim} had missed writes, and was catching up` };
+  },
+});
+
 export const justInstalled = defineSituation({
   name: 'just-installed',
   description: 'A follower has just installed a snapshot, and the clients are quiet',
   needs: { faults: ['partition'], events: [snapshotTaken, snapshotInstalled] },
   async reach({ cluster, until, load }) {
     const victim = await cluster.lagFollower();
-    const peers = without(cluster.nodes, ...(await cluster.followers()), victim);
+    const peers = await peersOf(cluster, victim);
     // Otherwise the follower's next own snapshot would mend its disk.
     load.hold();
     await cluster.heal('partition');
     await until.event(snapshotInstalled, { at: victim });
-    return {
-      victim,
-      peers: [...peers, ...without(cluster.nodes, victim, ...peers)],
-      evidence: `${victim} installed a snapshot`,
-    };
+    return { victim, peers, evidence: `${victim} installed a snapshot` };
   },
 });
 
 export const justElected = defineSituation({
   name: 'just-elected',
-  description: 'A node has just won an election, and its predecessor is still cut off',
+  description: 'A node has just won an election, and its predecessor is still dead',
   victim: 'leader',
-  needs: { faults: ['partition'] },
-  async reach({ cluster, until }) {
+  needs: { faults: ['kill'] },
+  async reach({ cluster, until, load }) {
     const old = await cluster.leader();
-    await cluster.isolate(old);
+    await cluster.kill(old);
+    // The successor then has writes of its own as soon as it leads.
+    load.surge();
     const victim = await until.newLeader(old);
+    load.usual();
     return {
       victim,
       peers: without(cluster.nodes, victim, old),
@@ -118,20 +131,36 @@ export const stalledFollowers = defineSituation({
   },
 });
 
+export const memberRemoved = defineSituation({
+  name: 'member-removed',
+  description: 'A member is being replaced: it has been removed, and is not yet added again',
+  needs: { faults: ['member-change', 'partition'], leader: true },
+  async reach({ cluster, until }) {
+    const [victim, removed] = (await cluster.followers()) as [string, string?];
+    await until.condition('two followers run', () => removed !== undefined, { secondsMax: 0 });
+    await cluster.removeMember(removed!);
+    return {
+      victim,
+      // It already counts among the nodes that are away.
+      peers: [removed!, ...without(cluster.nodes, victim, removed!)],
+      evidence: `${victim} listed the removal of ${removed}`,
+    };
+  },
+});
+
 export const afterEvent = (event: string): Situation =>
   defineSituation({
     name: `after-${event}`,
     description: `A follower has just logged ${event} under a surge`,
     needs: { events: [event] },
     async reach({ cluster, until, load }) {
-      const followers = await cluster.followers();
-      const victim = followers[0]!;
+      const victim = await cluster.follower();
       load.surge();
       await until.event(event, { at: victim, secondsMax: eventSecondsMax });
       load.usual();
       return {
         victim,
-        peers: [...without(cluster.nodes, ...followers), ...followers.slice(1).toReversed()],
+        peers: await peersOf(cluster, victim),
         evidence: `${victim} logged ${event}`,
       };
     },

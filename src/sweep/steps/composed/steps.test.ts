@@ -3,7 +3,7 @@ import { composedGroup } from '../../../core/model/sweep.ts';
 import { clusterCatalogue } from '../../cluster/catalogue.ts';
 import { plannedSteps } from '../../planner/plan-steps.ts';
 import { etcdSystem, idsOf, systemOfRoles } from '../../planner/system.fixture.ts';
-import type { SweptSystem } from '../../planner/system.ts';
+import { assumedSystem, type SweptSystem } from '../../planner/system.ts';
 
 function composedIn(system: SweptSystem): string[][] {
   const { steps } = plannedSteps(clusterCatalogue, system);
@@ -33,14 +33,15 @@ test.each([
   expect(usual.length).toBeLessThan(0.6 * all.length);
 });
 
-test('every triple runs at depth all, except an action during itself', () => {
+test('every triple runs at depth all, except a nemesis on top of itself', () => {
   const all = composedIn(withOptions({ 'sweep.depth': 'all' }));
   const [situations, faults, endings] = [0, 1, 2].map((at) => partsIn(all, at));
   expect(situations).toEqual(expect.arrayContaining(['after-snapshot-taken', 'during-compact']));
   expect(faults).toEqual(expect.arrayContaining(['power-loss-all', 'defragment']));
+  expect(all.filter(([a, b]) => a === 'stalled-followers' && b === 'slow-disk')).toEqual([]);
   const actions = situations!.filter((name) => name.startsWith('during-'));
   expect(all).toHaveLength(
-    (situations!.length * faults!.length - actions.length) * endings!.length,
+    (situations!.length * faults!.length - actions.length - 1) * endings!.length,
   );
 });
 
@@ -76,6 +77,29 @@ test.each([
   expect(listed.map((id) => id.split(/[+:]/)[at])).toContain(gone[0]);
 });
 
+test.each(['kill-successor', 'kill-successor:leader', 'kill:majority'])(
+  'skipping %s leaves out every kill of a successor',
+  (skip) => {
+    const isKillOfSuccessor = (id: string): boolean =>
+      /^(kill-successor|just-elected\+kill\+)/.test(id);
+    const kills = (system: SweptSystem): string[] =>
+      idsOf(plannedSteps(clusterCatalogue, system).steps).filter(isKillOfSuccessor);
+    expect(kills(etcdSystem()).length).toBeGreaterThan(1);
+    expect(kills(withOptions({ 'sweep.skip': skip }))).toEqual([]);
+  },
+);
+
+test('a member is removed only where the role can change its members', () => {
+  // Containers cannot replace a member that needs an empty disk.
+  const { plan, resolved } = etcdSystem();
+  expect(partsIn(composedIn(assumedSystem(plan, resolved)), 0)).not.toContain('member-removed');
+  const [name, role] = Object.entries(resolved.system.roles)[0]!;
+  const keepsDisk = { ...role, membership: { ...role.membership!, disk: 'kept' as const } };
+  const system = { ...resolved.system, roles: { [name]: keepsDisk } };
+  const triples = composedIn(assumedSystem(plan, { ...resolved, system }));
+  expect(partsIn(triples, 0)).toContain('member-removed');
+});
+
 test('a kill of all nodes stands in for their power loss', () => {
   expect(partsIn(composedIn(etcdSystem()), 1)).not.toContain('kill-all');
   expect(partsIn(composedIn(withOptions({ 'sweep.skip': 'power-loss' })), 1)).toContain('kill-all');
@@ -85,6 +109,7 @@ test('without a leader, the parts for a follower are left', () => {
   const triples = composedIn({ ...etcdSystem(), hasLeader: () => false });
   expect(partsIn(triples, 0).toSorted()).toEqual([
     'after-snapshot-taken',
+    'catching-up',
     'just-installed',
     'only-copy',
   ]);
@@ -120,7 +145,7 @@ test('the first round kills and cuts one node of each replicated role', () => {
     replicated: true,
     faults: true,
     job: false,
-  };
+  } as const;
   const { resolved, ...rest } = systemOfRoles([
     { ...replicated, name: 'master', servesClients: true },
     { ...replicated, name: 'volume', servesClients: false },

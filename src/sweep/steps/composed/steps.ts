@@ -9,8 +9,7 @@ import { promisesIn } from '../../../core/promises/registry.ts';
 import { seededRandom, type Random } from '../../../core/random.ts';
 import type { StepPart } from '../../../core/seams/step-parts.ts';
 import { isJudgedIn } from '../../../run/promises/promise-account.ts';
-import { beyondPromise } from '../../../run/promises/unpromised-faults.ts';
-import { stepOfRole, type RoleStep } from '../../define-step.ts';
+import { stepOfRole } from '../../define-step.ts';
 import { obstacleOf } from '../../planner/obstacles.ts';
 import { interleaved } from '../../planner/order.ts';
 import {
@@ -19,12 +18,20 @@ import {
   targetRolesOf,
   type SweptSystem,
 } from '../../planner/system.ts';
-import type { Obstacle } from '../../step-spec.ts';
 import type { Step, StepDefinition } from '../../step.ts';
-import { combinationsOf, coveringPairs, nameOf, type Combination } from './combinations.ts';
+import {
+  combinationsOf,
+  coveringPairs,
+  familiesOfPart,
+  nameOf,
+  type Combination,
+} from './combinations.ts';
+import { definitionOf } from './definition.ts';
 import { killOfAll, powerLossOfAll } from './faults.ts';
+import { namedCombinations } from './named.ts';
 import { partsOf } from './parts-of-role.ts';
-import { playCombination, whyNotPlayed } from './play.ts';
+import { whyNotPlayed } from './play.ts';
+import { builtInParts } from './registry.ts';
 
 export const composedSteps: StepDefinition = {
   name: 'SITUATION+FAULT+ENDING',
@@ -36,7 +43,7 @@ export const composedSteps: StepDefinition = {
     },
   ],
   family: composedGroup,
-  nemeses: ['kill', 'power-loss', 'partition', 'pause', 'slow-disk', 'restart'],
+  nemeses: [...new Set(builtInParts([], []).flatMap(familiesOfPart))],
   steps: (system) => interleaved(rolesOf(system).map((role) => stepsOf(role, system))),
   named(id, system) {
     if (!namesCombination(id)) return undefined;
@@ -44,7 +51,7 @@ export const composedSteps: StepDefinition = {
     return [system, { ...system, used: system.topology.links }]
       .flatMap((each) =>
         rolesOf(each).flatMap((role) =>
-          possible(partsOf(role, each, { everyEvent: true }), each)
+          combinationsOf(partsOf(role, each, { everyEvent: true }))
             .filter((parts) => nameOf(parts) === name)
             .map((parts) => stepOf(parts, role, each)),
         ),
@@ -62,7 +69,7 @@ const rolesOf = (system: SweptSystem): RoleNodes[] =>
 function stepsOf(role: RoleNodes, system: SweptSystem): Step[] {
   const { plan, resolved } = system;
   const parts = partsOf(role, system);
-  const all = possible(parts, system);
+  const all = combinationsOf(parts);
   const steps = new Map(all.map((each) => [each, stepOf(each, role, system)]));
   // A step that is skipped by its name stays in the plan, so that no other takes its place.
   const skip = resolved.sweep!.skip?.filter((word) => !namesCombination(word));
@@ -81,8 +88,14 @@ function stepsOf(role: RoleNodes, system: SweptSystem): Step[] {
     placesAmong(partsOf(role, system, { everyEvent: true }), random),
   );
   const chosen = new Set(resolved.sweep!.depth === 'all' ? [...covering, ...runnable] : covering);
-  // One step stands for each part that cannot run, so that the result says why.
+  // One step stands for each part that cannot run, so that the result says why. A fault that the
+  // run lacks is listed by its plain step.
+  const families = [...resolved.nemeses.map(({ family }) => family), ...(skip ?? [])];
   const blocked = parts
+    .filter(
+      (part) =>
+        part.kind !== 'fault' || familiesOfPart(part).every((each) => families.includes(each)),
+    )
     .filter((part) => part !== killOfAll && !runnable.some((each) => includes(each, part)))
     .flatMap((part) => all.filter((each) => includes(each, part)).slice(0, 1));
   return [...new Set([...chosen, ...blocked])].map((each, index): Step => {
@@ -106,17 +119,6 @@ function placesAmong(parts: readonly StepPart[], random: Random): (part: StepPar
 
 const includes = (parts: readonly StepPart[], part: StepPart): boolean => parts.includes(part);
 
-/** A nemesis runs one action at a time. */
-function possible(parts: readonly StepPart[], { resolved }: SweptSystem): Combination[] {
-  const actions = resolved.nemeses.filter((each) => each.drawFault !== undefined);
-  const uses = ({ needs }: StepPart, family: string): boolean =>
-    needs?.faults?.includes(family) === true;
-  return combinationsOf(parts).filter(
-    ([situation, fault]) =>
-      !actions.some(({ family }) => uses(situation, family) && uses(fault, family)),
-  );
-}
-
 /** A power loss does all that a kill does, and a crash of all nodes is the slowest fault. */
 const withoutStandIn = (runnable: readonly Combination[]): readonly Combination[] =>
   runnable.some(([, fault]) => fault === powerLossOfAll)
@@ -132,37 +134,16 @@ function hardestAmong(runnable: readonly Combination[], { plan }: SweptSystem): 
 }
 
 function stepOf(parts: Combination, role: RoleNodes, system: SweptSystem): Step {
-  const [situation] = parts;
-  const { victim = 'follower' } = situation;
-  const faults = parts.flatMap((part) => faultsOf(part, victim));
-  const userParts = system.resolved.sweep!.stepParts ?? [];
-  const definition: Omit<RoleStep, 'manual'> = {
-    name: nameOf(parts),
-    target: victim,
-    group: composedGroup,
-    faults,
-    optionalFaults: ['restart'],
-    condition: situation.description.replace(/^./, (first) => first.toLowerCase()),
-    needsLeader: victim === 'leader' || parts.some(({ needs }) => needs?.leader),
-    cutsOffWriter: faultsOf(situation, victim).some(({ target }) => target === 'leader-alone'),
-    whyNot: () => whyUnpromised(system),
-    run: (context) => playCombination(context, parts, userParts),
-  };
-  const step = stepOfRole(definition, system, role, victim);
-  const aliases = [...(step.aliases ?? []), 'composed', ...parts.map(({ name }) => name)];
+  const definition = definitionOf(parts, system.resolved.sweep!.stepParts);
+  const step = stepOfRole(definition, system, role, definition.target);
+  const [situation, fault] = parts;
+  const named = namedCombinations
+    .filter(({ parts: [first, second] }) => first === situation && second === fault)
+    .flatMap(({ name }) => [
+      name,
+      `${name}:${definition.target}`,
+      step.name.id.replace(step.kind, name),
+    ]);
+  const aliases = [...(step.aliases ?? []), 'composed', ...parts.map(({ name }) => name), ...named];
   return { ...step, aliases };
 }
-
-function faultsOf({ needs }: StepPart, victim: string): { family: string; target: string }[] {
-  const cut = victim === 'leader' ? 'leader-alone' : 'one';
-  return (needs?.faults ?? []).map((word) => {
-    const [family = '', target = family === 'partition' ? cut : victim] = word.split(':');
-    return { family, target };
-  });
-}
-
-/** A write that a cut has lost would be blamed on the crash beside it. */
-const whyUnpromised = ({ plan }: SweptSystem): Obstacle | undefined =>
-  plan.promises?.values.partitions === 'may-lose-writes'
-    ? { cause: 'unpromised', why: beyondPromise({ name: 'partitions', value: 'may-lose-writes' }) }
-    : undefined;

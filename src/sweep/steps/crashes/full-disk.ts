@@ -33,7 +33,7 @@ export const fullDisk = defineStep({
     load.surge();
     const wasHit = await controls.waitFor(isHit, hitSecondsMax);
     load.usual();
-    await controls.loadFor(laterWrites.seconds);
+    await controls.load.work(laterWrites.seconds);
     writes.auditLatest();
     await cluster.heal('disk-full');
     if (!wasHit)
@@ -43,7 +43,7 @@ export const fullDisk = defineStep({
     // A recovery may stop at a torn record, and so lose the ones behind it.
     crashWrites.beforeCrash('all');
     const wanted = traffic.writes + laterWrites.count;
-    await controls.loadFor(laterWrites.seconds, () => traffic.writes >= wanted);
+    await controls.load.work(laterWrites.seconds, () => traffic.writes >= wanted);
     controls.observe('a write was cut short or refused; the nodes were then killed');
     await crashRole(controls, role, 'kill');
   },

@@ -28,8 +28,8 @@ export const killAndPowerLoss = defineStep({
   faults,
   optionalFaults: ['crash-point'],
   async run({ controls, role }) {
-    await controls.stop(await killBeforeSync(controls, role));
-    if (!(await controls.checkpoint('recovery'))) return;
+    await controls.faults.stop(await killBeforeSync(controls, role));
+    if (!(await controls.host.checkpoint('recovery'))) return;
     await writeFreshKeys(controls);
     controls.observe('the clients worked between the kill and the power loss');
     await crashRole(controls, role, 'power-loss');
@@ -66,7 +66,7 @@ export const killReadAndPowerLoss = defineStep({
     environment.listeners.add(note);
     const family = await killBeforeSync(controls, role);
     driver.isHeld = true;
-    await controls.stop(family);
+    await controls.faults.stop(family);
     await controls
       .until('the nodes had settled', () => environment.areSettled(), timings.recoverySecondsMax())
       .finally(() => environment.listeners.delete(note));
@@ -90,15 +90,15 @@ export const killReadAndPowerLoss = defineStep({
 
 /** Kills the role, if possible before its most frequent sync. Returns the nemesis to stop. */
 async function killBeforeSync(controls: StepControls, { nodes }: RoleNodes): Promise<string> {
-  const all = { target: 'all', order: nodes };
+  const all = { target: 'all', order: nodes } as const;
   const point = await beforeMainSync(controls.environment, nodes);
   await writeFreshKeys(controls);
   if (point !== undefined) {
     const at = crashPointName(point);
-    const { value } = await controls.attempt('crash-point', { ...all, at, crash: 'kill' });
+    const { value } = await controls.faults.attempt('crash-point', { ...all, at, crash: 'kill' });
     if (evidenceOf(value).reachedBy !== undefined) return 'crash-point';
-    await controls.stop('crash-point');
+    await controls.faults.stop('crash-point');
   }
-  await controls.start('kill', all);
+  await controls.faults.start('kill', all);
   return 'kill';
 }

@@ -24,7 +24,7 @@ export const quietPowerLoss = defineStep({
   async run({ until, controls, role }) {
     const pauses = quietSeconds[controls.environment.isRealTime ? 'real' : 'virtual'];
     for (const [index, seconds] of pauses.entries()) {
-      if (index > 0 && !(await controls.checkpoint('audit'))) return;
+      if (index > 0 && !(await controls.host.checkpoint('audit'))) return;
       await finishWrites(controls);
       await until.elapsed(seconds);
       if (!controls.traffic.hasOpenWrites)

@@ -31,7 +31,7 @@ export const surgeAndKill = defineStep({
     const surge = new LongSurge(controls, { seeksEvents: true });
     for (let seconds = 1; seconds <= max && !controls.mustStop(); seconds++) {
       await surge.run(1);
-      const wantsMore = await controls.onSurge(1);
+      const wantsMore = await controls.host.points?.noteSurge(1);
       if (seconds >= min && !wantsMore) break;
     }
     // A simulated surge has not slowed down.

@@ -18,8 +18,8 @@ export async function crashRole(
   family: 'kill' | 'power-loss',
 ): Promise<void> {
   const loss = family === 'power-loss' && { state: 'data-lost' };
-  await controls.start(family, { target: 'all', order: nodes, ...loss });
-  controls.calmDown();
+  await controls.faults.start(family, { target: 'all', order: nodes, ...loss });
+  controls.load.usual();
   controls.driver.isHeld = false;
-  await controls.stop(family);
+  await controls.faults.stop(family);
 }

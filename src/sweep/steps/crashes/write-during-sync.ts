@@ -36,19 +36,19 @@ export const writeDuringSync = defineStep({
     !traitsOf(plan.runtime).isVirtual && !usesEnv(resolved.system),
   async run({ controls, role }) {
     const { order, scope } = await controls.membersOf(role);
-    const aim = { target: 'all', ...scope, order };
-    await controls.start('slow-disk', { ...aim, syncMs, overlaps: true });
-    controls.surge();
+    const aim = { target: 'all', ...scope, order } as const;
+    await controls.faults.start('slow-disk', { ...aim, syncMs, overlaps: true });
+    controls.load.surge();
     controls.crashWrites.beforeCrash('all');
     let outcome = await overlapWrites(controls, role);
     for (let attempt = 1; attempt < attemptsMax && outcome === 'late'; attempt++)
       outcome = await overlapWrites(controls, role);
     const crashes = outcome !== 'no-sync';
-    if (crashes) await controls.start('power-loss', { ...aim, state: 'data-lost' });
+    if (crashes) await controls.faults.start('power-loss', { ...aim, state: 'data-lost' });
     controls.driver.isHeld = false;
-    controls.calmDown();
-    const healed = await controls.heal('slow-disk');
-    if (crashes) await controls.stop('power-loss');
+    controls.load.usual();
+    const healed = await controls.faults.heal('slow-disk');
+    if (crashes) await controls.faults.stop('power-loss');
     report(controls, role, outcome, healed);
   },
 });
@@ -62,7 +62,7 @@ async function overlapWrites(controls: StepControls, { nodes }: RoleNodes): Prom
     const hits = await Promise.all(nodes.map((node) => environment.diskHitsOf(node)));
     return sum(hits.map(({ slow }) => slow));
   };
-  await controls.holdLoad();
+  await controls.load.hold();
   const syncsBefore = await syncsStarted();
   await sendWrites(controls, 1, waitSecondsMax);
   const isSyncing = async (): Promise<boolean> => (await syncsStarted()) > syncsBefore;

@@ -57,7 +57,7 @@ export async function damageFiles(
 
 async function writeFreshKeys(controls: StepControls): Promise<void> {
   controls.crashWrites.beforeCrash('all');
-  await controls.requireWrites(freshWrites);
+  await controls.load.requireWrites(freshWrites);
 }
 
 /** Undefined if the node has no such data. */
@@ -103,26 +103,26 @@ async function damageWithLag(node: DamagedNode, request: KindDamage): Promise<st
   const others = order.filter((each) => each !== id);
   const behind = others.slice(0, order.length - majorityOf(order.length));
   const current = others.slice(behind.length);
-  await controls.start('partition', {
+  await controls.faults.start('partition', {
     groups: [behind, [...current, id]],
     mode: 'disconnect',
     order,
   });
   await writeFreshKeys(controls);
-  await controls.start('pause', node.faultAt(current));
+  await controls.faults.start('pause', node.faultAt(current));
 
   // The cut must last until the node is down, and its start may wait for a majority.
   const reconnect = async (): Promise<void> => {
     const isDamaged = (): Promise<boolean> => environment.damage!.fileKinds!.hasCopy(id);
     await controls.lastUntil(isDamaged, timings.restartSecondsMax());
-    await controls.stop('partition');
+    await controls.faults.stop('partition');
   };
   const [description] = await Promise.all([inflict(node, request), reconnect()]);
   const window = traffic.fromNow();
   const isDecided = async (): Promise<boolean> =>
     window.writesAcceptedElsewhere(current) > 0 || node.isDead();
   await controls.lastUntil(isDecided, 2 * timings.outageSeconds(role));
-  await controls.stop('pause');
+  await controls.faults.stop('pause');
   return description;
 }
 
@@ -137,13 +137,13 @@ async function repair(node: DamagedNode, name: FileDamageName): Promise<void> {
   const { controls, role, id } = node;
   // The repair kills the node, and may take back its last writes.
   if (!controls.driver.isHeld && !(await node.isDead()) && !node.mayLead) await node.quiesce();
-  await controls.stop('disk-damage');
+  await controls.faults.stop('disk-damage');
   controls.driver.isHeld = false;
   if ((await node.rejoins()) || controls.mustStop()) return;
   // A leader remembers how far a follower was, and may never send it the same entries again.
   const leader = node.mayKill('majority') ? await controls.environment.leaderOf(role) : undefined;
-  await controls.attempt('kill', node.faultAt([...new Set([id, leader ?? id])]));
-  await controls.stop('kill');
+  await controls.faults.attempt('kill', node.faultAt([...new Set([id, leader ?? id])]));
+  await controls.faults.stop('kill');
   if ((await node.rejoins()) || controls.mustStop()) return;
   throw environmentError(
     `${id} did not rejoin its cluster after the damage to its files was repaired`,

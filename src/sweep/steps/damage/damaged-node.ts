@@ -1,5 +1,6 @@
 /** The node whose disk a step damages, and what all such steps do with it. */
 import { counted } from '../../../../checkers/claims/shown.ts';
+import type { TargetedFault } from '../../../../nemeses/targets.ts';
 import type { Key } from '../../../core/history/entry.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
@@ -33,7 +34,7 @@ export class DamagedNode {
   }
 
   /** The fields of a fault that hits these nodes. */
-  faultAt(order: readonly NodeId[] = [this.id]): object {
+  faultAt(order: readonly NodeId[] = [this.id]): TargetedFault {
     return { target: order.length === 1 ? 'one' : 'all', ...this.members.scope, order };
   }
 
@@ -64,7 +65,7 @@ export class DamagedNode {
   async quiesce(): Promise<boolean> {
     const { controls, role } = this;
     const { statusOf, recoveryBoundSeconds } = controls.environment;
-    await controls.holdLoad();
+    await controls.load.hold();
     if (role.nodes.length === 1) return true;
     const ownMark = (await statusOf(this.id))?.highWaterMark ?? 0;
     await controls.wait(catchUpSeconds);
@@ -109,7 +110,7 @@ export class DamagedNode {
   async #awaitService(): Promise<boolean> {
     const { driver, timings } = this.controls;
     if (!(await this.rejoins())) return false;
-    return driver.isHeld || this.controls.waitForWrites(1, timings.restartSecondsMax());
+    return driver.isHeld || this.controls.load.waitForWrites(1, timings.restartSecondsMax());
   }
 
   /** For a workload without a read of one key. Resolves with the reads that went to the node. */

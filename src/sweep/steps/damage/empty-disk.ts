@@ -13,7 +13,7 @@ const earlyKeys = 8;
 export async function returnWithEmptyDisk(controls: StepControls, role: RoleNodes): Promise<void> {
   const node = new DamagedNode(controls, role, await controls.membersOf(role));
   const isAtRest = await node.quiesce();
-  if (isAtRest) await controls.start('kill', { ...node.faultAt(), disk: 'empty' });
+  if (isAtRest) await controls.faults.start('kill', { ...node.faultAt(), disk: 'empty' });
   controls.driver.isHeld = false;
   if (!isAtRest) return controls.miss(`the other nodes did not catch up with ${node.id}`);
   await startAndReadEarly(node);
@@ -24,26 +24,26 @@ export async function returnWithEmptyDisk(controls: StepControls, role: RoleNode
 /** A node may serve its empty state only until it hears from a peer, so their messages are late. */
 async function startAndReadEarly({ controls, role, id, members }: DamagedNode): Promise<void> {
   const { environment } = controls;
-  const keys = controls.sampleKeys().slice(0, earlyKeys);
+  const keys = controls.host.sampleKeys().slice(0, earlyKeys);
   const isRead = keys.length > 0 && role.servesClients && !environment.withoutClients.includes(id);
   const mayDelay =
     environment.canInject('slow-link') &&
     environment.nodesAllowing({ family: 'slow-link', target: 'peers', role }).length > 0;
-  if (!isRead || !mayDelay) return controls.stop('kill');
+  if (!isRead || !mayDelay) return controls.faults.stop('kill');
   const senders = role.nodes.filter((each) => each !== id);
-  const links = { target: 'all', ...members.scope, order: [id], senders };
-  await controls.attempt('slow-link', {
+  const links = { target: 'all', ...members.scope, order: [id], senders } as const;
+  await controls.faults.attempt('slow-link', {
     ...links,
     kind: 'delay',
     latencyMs: catchUpDelayMs,
     jitterMs: 0,
   });
-  await controls.stop('kill');
+  await controls.faults.stop('kill');
   await runRound(controls, {
     keys,
     nodes: [id],
     threadsPerNode: 4,
     operationOf: environment.workload.readOf!,
   });
-  await controls.stop('slow-link');
+  await controls.faults.stop('slow-link');
 }

@@ -9,6 +9,8 @@ import type { ActiveRun } from '../../../run/phases/active-run.ts';
 export interface DamageEnvironment {
   readonly depth: SweepDepth;
   readonly fileKinds: Pick<FileKinds, 'list' | 'hasCopy'> | undefined;
+  /** The ids of the steps that have damaged a file of this cluster in the first round. */
+  readonly earlySteps: Set<string>;
   isDead(node: NodeId): Promise<boolean>;
   /** The keys of the load, the oldest first; none if it never makes the workload's `readOf`. */
   readableKeys(): readonly Key[];
@@ -25,6 +27,7 @@ export function damageEnvironmentOf(run: ActiveRun): DamageEnvironment {
   return {
     depth: resolved.sweep!.depth,
     fileKinds: cluster.disks?.fileKinds,
+    earlySteps: new Set(),
     isDead: async (node) => (await cluster.nodes.state(node)) === 'dead',
     readableKeys: () => (hasRead ? observations.keys() : []),
   };

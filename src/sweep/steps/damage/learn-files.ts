@@ -11,17 +11,19 @@ const kindsByDepth = { first: 1, reduced: 12, all: Infinity };
 /** The copy of a disk is in memory. */
 const diskMegabytesMax = 1024;
 
+/** With `kindsMax`, a later step is to damage the other kinds, so nothing is listed as left out. */
 export async function stepsForEachFile(
   general: StepSpec,
   cluster: SweptSystem,
   { damage }: StepEnvironment,
+  kindsMax: number | undefined,
   stepFor: (pattern: string) => Step,
 ): Promise<SelectedSteps> {
-  const { fileKinds, depth } = damage!;
+  const { fileKinds, depth, earlySteps } = damage!;
   const { id, fault } = general.name;
   const none = (why: string): SelectedSteps => ({
     steps: [],
-    notTried: [{ ...untriedStep(id, id, why), cause: 'impossible', steps: [id] }],
+    notTried: kindsMax ? [] : [{ ...untriedStep(id, id, why), cause: 'impossible', steps: [id] }],
   });
   const disks = await Promise.all(general.role!.nodes.map((node) => fileKinds!.list(node)));
   const sizes = disks.map((kinds) => kinds.reduce((sum, { dataBytes }) => sum + dataBytes, 0));
@@ -34,8 +36,13 @@ export async function stepsForEachFile(
   patterns.delete(eachFile);
   // Small files hold votes, manifests and checksums, and are often read without any check.
   const bothEnds = new Set(interleaved([[...patterns], [...patterns].toReversed()]));
-  const all = Array.from(bothEnds, stepFor);
+  const all = Array.from(bothEnds, stepFor).filter(({ name }) => !earlySteps.has(name.id));
   const { steps, notTried } = selectRunnable(all, cluster);
+  if (kindsMax !== undefined) {
+    const early = steps.slice(0, kindsMax);
+    for (const { name } of early) earlySteps.add(name.id);
+    return { steps: early, notTried: [] };
+  }
   const left = steps.length - kindsByDepth[depth];
   if (left <= 0) return { steps, notTried };
   const label = `${fault} in ${left} of ${steps.length} kinds of files`;

@@ -5,11 +5,12 @@ import {
   type FileDamageName,
   type SurvivableDamage,
 } from '../../../core/faults/disk-damage.ts';
-import { eachFile } from '../../../core/model/sweep.ts';
+import { eachFile, largestFile } from '../../../core/model/sweep.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import { sweepSurvives } from '../../../run/plan/sweep-settings.ts';
 import { promotionFaults } from '../../audit/promotion.ts';
 import { defineStep, stepOfRole, type RoleStep } from '../../define-step.ts';
+import { obstacleOf } from '../../planner/obstacles.ts';
 import { survivesOneLoss, type SweptSystem } from '../../planner/system.ts';
 import { impossible, type Obstacle } from '../../step-spec.ts';
 import type { Step, StepDefinition } from '../../step.ts';
@@ -51,7 +52,8 @@ export const damageScenarios: readonly StepDefinition[] = [
 
 /**
  * `NAME:each-file` becomes a step for each kind of file when its turn has come, because snapshots
- * and further segments appear only during a run.
+ * and further segments appear only during a run. That is at the end, so a longer sweep damages the
+ * largest kind in its first round.
  */
 function fileSteps(name: FileDamageName): StepDefinition {
   const ofFiles: RoleStep = {
@@ -68,16 +70,29 @@ function fileSteps(name: FileDamageName): StepDefinition {
     run: ({ controls, role, target }) => damageFiles(controls, role, name, target),
   };
   const definition = defineStep(ofFiles);
-  const expanding = (general: Step, system: SweptSystem): Step => ({
+  const expanding = (general: Step, system: SweptSystem, kindsMax?: number): Step => ({
     ...general,
     expand: (environment) =>
-      stepsForEachFile(general, system, environment, (pattern) =>
-        stepOfRole(ofFiles, system, general.role!, pattern),
-      ),
+      stepsForEachFile(general, system, environment, kindsMax, (pattern) => ({
+        ...stepOfRole(ofFiles, system, general.role!, pattern),
+        family: general.family,
+      })),
+  });
+  const early = ({ role }: Step, system: SweptSystem): Step => ({
+    ...stepOfRole(ofFiles, system, role!, largestFile),
+    family: `${name} in ${role!.name}`,
   });
   return {
     ...definition,
-    steps: (system) => definition.steps(system, []).map((general) => expanding(general, system)),
+    steps(system) {
+      const general = definition.steps(system, []);
+      const isLong = system.resolved.sweep!.depth !== 'first';
+      const runnable = general.filter((step) => obstacleOf(step, system) === undefined);
+      return [
+        ...(isLong ? runnable : []).map((step) => expanding(early(step, system), system, 1)),
+        ...general.map((step) => expanding(step, system)),
+      ];
+    },
     named(id, system, all) {
       const [, prefix, pattern] = /^(.+):([\w./*-]+)$/.exec(id) ?? [];
       // `flipped-bit:all` is the step of a pattern.

@@ -123,7 +123,7 @@ async function onStage<Result>(
 ): Promise<Result | Unreached> {
   const stage = await setStage(controls, role);
   if (stage === undefined) return new Unreached('the nodes agreed on no leader', { isFinal: true });
-  await controls.holdLoad();
+  await controls.load.hold();
   const seconds = controls.stopwatch();
   const result = await play(stage).catch((error: unknown) => {
     if (error instanceof Unreached) return error;
@@ -145,7 +145,7 @@ async function setStage(controls: StepControls, role: RoleNodes): Promise<Stage 
   let stage: Stage | undefined;
   const isSet = async (): Promise<boolean> => {
     if (!(await environment.areSettled())) return false;
-    if (!(await controls.waitForWrites(2, environment.operationTimeoutSeconds)))
+    if (!(await controls.load.waitForWrites(2, environment.operationTimeoutSeconds)))
       return controls.mustStop();
     const members = await controls.membersOf(role);
     const first = members.leader && (await environment.statusOf(members.leader));

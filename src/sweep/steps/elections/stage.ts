@@ -4,6 +4,7 @@
  *
  * The scripts speak of three nodes. With more, each part is played by a group.
  */
+import type { FaultValue } from '../../../../nemeses/fault-values.ts';
 import { leaderAmong } from '../../../../nemeses/leader.ts';
 import { type Link, linkName, majorityOf, type NodeId } from '../../../core/model/ids.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
@@ -83,7 +84,7 @@ export class Stage {
 
   async heal(): Promise<void> {
     this.#active.delete('partition');
-    await this.controls.stop('partition');
+    await this.controls.faults.stop('partition');
   }
 
   /** With `lateSeconds`, they will restart that much later than other dead nodes. */
@@ -99,7 +100,7 @@ export class Stage {
   /** Does not wait, because a node may not be ready before the election that comes next. */
   restart(): void {
     this.#active.delete('kill');
-    this.#restarting = this.controls.stop('kill');
+    this.#restarting = this.controls.faults.stop('kill');
     this.#restarting.catch(() => {});
   }
 
@@ -109,7 +110,7 @@ export class Stage {
 
   async resume(): Promise<void> {
     this.#active.delete('pause');
-    await this.controls.stop('pause');
+    await this.controls.faults.stop('pause');
   }
 
   /** Polls the nodes until `find` returns something, or the time is over. */
@@ -212,7 +213,7 @@ export class Stage {
   /** Heals every fault, and lets the load go on. */
   async clear(): Promise<void> {
     for (const family of ['partition', 'pause', 'kill'] as const)
-      if (this.#active.delete(family)) await this.controls.stop(family);
+      if (this.#active.delete(family)) await this.controls.faults.stop(family);
     await this.#restarting;
     await this.#inspectSuspect();
     this.load.release();
@@ -227,9 +228,12 @@ export class Stage {
     await this.load.read(record.suspect, suspectReads);
   }
 
-  async #start(family: 'partition' | 'pause' | 'kill', aim: object): Promise<void> {
+  async #start<Family extends 'partition' | 'pause' | 'kill'>(
+    family: Family,
+    aim: FaultValue<Family>,
+  ): Promise<void> {
     this.#active.add(family);
-    const { type } = await this.controls.start(family, { ...aim, ...this.#scope }, true);
+    const { type } = await this.controls.faults.start(family, { ...aim, ...this.#scope }, true);
     if (type !== 'ok') throw new Unreached(`the ${family} could not be confirmed`);
   }
 }

@@ -6,6 +6,7 @@ import type { StepControls } from '../../controls.ts';
 import { survivesOneLoss, type SweptSystem } from '../../planner/system.ts';
 import type { Step, StepDefinition } from '../../step.ts';
 import { LongSurge } from '../../surges.ts';
+import { Unreached } from '../../unreached.ts';
 import { hasRealServers } from '../damage/survives.ts';
 import { restartNodes } from '../node-faults.ts';
 import { bundleOfOrigin, type PointOrigin } from '../points/budgets.ts';
@@ -83,11 +84,13 @@ function stepOf(origin: PointOrigin, crashes: readonly BasicFault[]): Step {
 }
 
 async function record(controls: StepControls, origin: PointOrigin): Promise<void> {
-  const during = await controls.prepareImages(origin);
+  const { images } = controls.host;
+  if (images === undefined) throw new Unreached('this run cannot try crash images');
+  const during = await images.prepare(origin);
   if (origin === 'start') {
     const torn = await tornWriteOf(controls);
     for (const source of torn ? [undefined, torn] : [undefined]) {
-      if (source && !(await controls.checkpoint('audit'))) return;
+      if (source && !(await controls.host.checkpoint('audit'))) return;
       const crashed = await prepareTrigger(controls, { occasion: origin, source });
       await during(() => crashed.finish(true).then(() => controls.wait(afterStartSeconds)));
     }
@@ -110,7 +113,7 @@ async function surge(controls: StepControls, imageCount: () => number): Promise<
   for (let seconds = 0; seconds < max && quietSeconds < quiet && !controls.mustStop(); seconds++) {
     const before = imageCount();
     await load.run(1);
-    await controls.onSurge(1);
+    await controls.host.points?.noteSurge(1);
     if (imageCount() === before) quietSeconds += 1;
   }
 }

@@ -9,11 +9,26 @@ import { evidenceOf } from '../../../core/faults/evidence.ts';
 import type { Entry } from '../../../core/history/entry.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
-import { problemIn } from '../../../run/sweeps/violations.ts';
 import type { RoleMembers, StepControls } from '../../controls.ts';
+import { Unreached } from '../../unreached.ts';
 
 const listPollMs = 250;
 const writesWanted = 5;
+
+/** If that fails, the user's functions may be at fault, so it is an error and not a verdict. */
+export async function restoreMembers(controls: StepControls): Promise<void> {
+  const { driver } = controls;
+  const { isHeld } = driver;
+  // After a snapshot, a new member of etcd refuses requests until it has applied a further write.
+  driver.isHeld = false;
+  const { type, value } = await controls.faults.heal(memberChangeFamily);
+  driver.isHeld = isHeld;
+  if (type === 'ok' || controls.record.hasProblem) return;
+  throw environmentError(
+    evidenceOf(value).why ?? 'the members could not be restored in time',
+    `check membership.add and membership.disk, and the node's log; or --option sweep.skip=${memberChangeFamily}`,
+  );
+}
 
 export class ChangeStep {
   readonly controls: StepControls;
@@ -26,53 +41,51 @@ export class ChangeStep {
     this.roster = controls.environment.membership!.rosters.get(role.nodes[0]!)!;
   }
 
-  /**
-   * Runs a script, which heals its partitions and kills, and brings all members back. If that
-   * fails, the user's functions may be at fault, so the run ends with an error and not a verdict.
-   */
+  /** Runs a script, which heals its partitions and kills, and brings all members back. */
   async run(script: (step: ChangeStep, members: RoleMembers) => Promise<void>): Promise<void> {
     const { controls } = this;
-    const { listeners } = controls.environment;
     if (!(await this.#isComplete())) return;
     const members = await controls.membersOf(this.role);
     if (members.leader === undefined) return controls.miss('no node was the leader');
-    const seen = { hasFinding: false };
-    const watch = (entry: Entry): void => {
-      seen.hasFinding ||= problemIn(entry) !== undefined;
-    };
-    listeners.add(watch);
     await script(this, members);
-    const { type, value } = await controls.heal(memberChangeFamily);
-    listeners.delete(watch);
-    if (type === 'ok' || seen.hasFinding) return;
-    throw environmentError(
-      evidenceOf(value).why ?? 'the members could not be restored in time',
-      `check membership.add and membership.disk, and the node's log; or --option sweep.skip=${memberChangeFamily}`,
-    );
+    await restoreMembers(controls);
+  }
+
+  /** Cuts the node off first, because one that learns of its removal may exit. */
+  async removeCutOff(member: NodeId): Promise<void> {
+    const witnesses = this.role.nodes.filter((node) => node !== member);
+    if (!(await this.#isComplete()) || !(await this.cutOff([member])))
+      throw new Unreached(this.controls.record.missed ?? `${member} could not be cut off`);
+    const { type, value } = await this.change({ kind: 'remove', member, witnesses });
+    if (type !== 'ok') throw new Unreached(evidenceOf(value).why ?? `${member} was not removed`);
   }
 
   change(fault: MemberChangeFault): Promise<Entry> {
-    return this.controls.attempt(memberChangeFamily, fault);
+    return this.controls.faults.attempt(memberChangeFamily, fault);
   }
 
   /** Refused connections are confirmed at once, before a leader can step down. */
   async cutOff(side: readonly NodeId[]): Promise<boolean> {
     const order = this.role.nodes;
     const groups = [side, order.filter((node) => !side.includes(node))];
-    const { type } = await this.controls.start('partition', { groups, order, mode: 'disconnect' });
+    const { type } = await this.controls.faults.start('partition', {
+      groups,
+      order,
+      mode: 'disconnect',
+    });
     return type === 'ok';
   }
 
   async kill(node: NodeId): Promise<void> {
     const scope = this.controls.environment.hasRoles && { role: this.role.name };
-    await this.controls.start('kill', { target: 'one', ...scope, order: [node] });
+    await this.controls.faults.start('kill', { target: 'one', ...scope, order: [node] });
   }
 
   /** A new write also decides every change that was still uncommitted. */
   async awaitWrites(): Promise<void> {
     const { traffic, timings } = this.controls;
     if (traffic.writes === 0) await this.controls.wait(timings.outageSeconds(this.role));
-    else await this.controls.requireWrites(writesWanted);
+    else await this.controls.load.requireWrites(writesWanted);
   }
 
   /**

@@ -7,7 +7,7 @@ import type { StepDefinition } from '../../step.ts';
 import { ChangeStep } from './change-step.ts';
 import { replaceFollower, shrinkAtLoneLeader, splitWithRemoved } from './scripts.ts';
 
-const whyNot: NonNullable<RoleStep['whyNot']> = (role, { plan, resolved }) => {
+export const whyNoMemberChange: NonNullable<RoleStep['whyNot']> = (role, { plan, resolved }) => {
   const { system, runtime, nemeses } = resolved;
   const membership = system.roles[role.name]?.membership;
   if (membership === undefined)
@@ -29,7 +29,7 @@ const common = {
   seconds: 8,
   appliesTo: (role, { resolved }) =>
     role.hasPeers && survivesOneLoss(role) && resolved.system.leaderless !== true,
-  whyNot,
+  whyNot: whyNoMemberChange,
 } satisfies Partial<RoleStep>;
 
 /** With the removed nodes, a majority of the former members is away. */
@@ -75,7 +75,7 @@ export const membershipScenarios: readonly StepDefinition[] = [
     condition: 'a write is accepted while two removed nodes are cut off with a minority',
     faults: [{ family: 'partition', target: 'leader-in-minority' }, ...killsAfterRemoval],
     whyNot(role, run) {
-      const why = whyNot(role, run);
+      const why = whyNoMemberChange(role, run);
       if (why !== undefined) return why;
       // A new member of etcd starts only if its command lists exactly the current members.
       if (run.resolved.system.roles[role.name]!.membership!.disk === 'empty')

@@ -19,7 +19,7 @@ export async function replaceFollower(step: ChangeStep, { order }: RoleMembers):
   const { type } = await step.change({ kind: 'add', member, witnesses });
   const second = await restartLeader(step, witnesses, `the request to add ${member}`);
   await step.change({ kind: 'stop', member });
-  await controls.stop('partition');
+  await controls.faults.stop('partition');
   const addition = type === 'ok' ? `, and added before a kill of ${second}` : '';
   const evidence = `while cut off, ${member} was removed before a kill of ${restarted}${addition}`;
   controls.observe(evidence);
@@ -66,8 +66,8 @@ export async function shrinkAtLoneLeader(step: ChangeStep): Promise<void> {
   // The kill also drops the requests that the node has queued, and would pass on after healing.
   await step.kill(leader);
   await roster.awaitOpenCalls();
-  await controls.stop('partition');
-  await controls.stop('kill');
+  await controls.faults.stop('partition');
+  await controls.faults.stop('kill');
   await step.awaitWrites();
   await step.compareLists(order, `the return of ${leader}, which was cut off during a change`);
   if (successor === undefined) return;
@@ -82,11 +82,11 @@ async function cutOffLeader(step: ChangeStep): Promise<readonly NodeId[] | undef
     const { order } = await controls.membersOf(role);
     const leader = order.at(-1)!;
     // The load would slow down the cut, which must be confirmed within the leader's lease.
-    controls.lull();
+    controls.load.lull();
     const stillLeads = (await step.cutOff([leader])) && (await roster.leaderAt(leader)) === leader;
-    controls.calmDown();
+    controls.load.usual();
     if (stillLeads) return order;
-    await controls.stop('partition');
+    await controls.faults.stop('partition');
     await step.awaitWrites();
   }
   return undefined;
@@ -103,7 +103,7 @@ export async function splitWithRemoved(step: ChangeStep, { order }: RoleMembers)
   const remaining = order.slice(2);
   const restarted = await removeAndRestart(step, removed, remaining);
   if (restarted === undefined) return;
-  await controls.stop('partition');
+  await controls.faults.stop('partition');
   const others = remaining.filter((node) => node !== restarted);
   const side = [restarted, ...others.slice(majorityOf(remaining.length)), ...removed];
   await step.cutOff(side);
@@ -117,7 +117,7 @@ export async function splitWithRemoved(step: ChangeStep, { order }: RoleMembers)
     const evidence = `${removed.join(' and ')} were removed; the others served clients while ${side.join(', ')} were cut off together`;
     controls.observe(evidence);
   } else controls.miss('the majority of the remaining members accepted no write');
-  await controls.stop('partition');
+  await controls.faults.stop('partition');
 }
 
 /**
@@ -138,7 +138,7 @@ async function removeAndRestart(
     if (!isOnTrack) controls.miss(evidenceOf(value).why ?? `${member} was not removed`);
   }
   if (isOnTrack) return restartLeader(step, witnesses, `the removal of ${removed.join(' and ')}`);
-  await controls.stop('partition');
+  await controls.faults.stop('partition');
   await step.awaitWrites();
   return undefined;
 }
@@ -151,7 +151,7 @@ async function restartLeader(
   const leader = await step.controls.environment.leaderOf(step.role);
   const node = connected.find((each) => each === leader) ?? connected.at(-1)!;
   await step.kill(node);
-  await step.controls.stop('kill');
+  await step.controls.faults.stop('kill');
   await step.awaitWrites();
   await step.compareLists(connected, `${change} and a restart of ${node}`);
   return node;

@@ -28,11 +28,11 @@ export const earlyRead = electionScenario({
     const { controls, role, majority, electionSeconds } = stage;
     const { scope } = await controls.membersOf(role);
     const syncMs = Math.ceil(1000 * syncShares[attempt]! * Math.min(1, electionSeconds));
-    await controls.start('slow-disk', { target: 'all', ...scope, order: majority, syncMs });
+    await controls.faults.start('slow-disk', { target: 'all', ...scope, order: majority, syncMs });
     try {
       return await readAtSuccessor(stage);
     } finally {
-      await controls.stop('slow-disk');
+      await controls.faults.stop('slow-disk');
     }
   },
 });

@@ -33,7 +33,7 @@ export const failedSync = defineStep({
     const failed: NodeId[] = [];
     await inRounds(controls, order.length, async (round) => {
       const node = order[round]!;
-      const aim = { target: 'one', ...scope, order: [node] };
+      const aim = { target: 'one', ...scope, order: [node] } as const;
       await cluster.inject('disk-error', { ...aim, of: 'sync', lasting: false });
       if (await awaitDiskHit(controls, node, 'error')) failed.push(node);
       await until.elapsed(writingSeconds);

@@ -39,7 +39,7 @@ export const flippedBit = defineStep({
       for (const node of order) controls.record.crashed.add(node);
       // The nodes may refuse to run.
       const wanted = controls.traffic.writes + 10;
-      await controls.loadFor(
+      await controls.load.work(
         controls.timings.outageSeconds(role),
         () => controls.traffic.writes >= wanted,
       );

@@ -35,7 +35,7 @@ export const leave = defineStep({
     const { environment, timings, traffic } = controls;
     const { order, scope } = await controls.membersOf(role);
     const node = exceptNodes(order, ...environment.withoutClients)[0]!;
-    const { value } = await controls.start('membership', {
+    const { value } = await controls.faults.start('membership', {
       target: 'one',
       ...scope,
       order: [node],

@@ -42,7 +42,7 @@ export const partialWrite = defineStep({
       const fast = order[0]!;
       const other = order[1]!;
       const load = new DirectedLoad(controls);
-      await controls.holdLoad();
+      await controls.load.hold();
       const slow = exceptNodes(order, fast);
       await cluster.inject('slow-disk', { target: 'all', ...scope, order: slow, syncMs });
       const seconds = controls.stopwatch();

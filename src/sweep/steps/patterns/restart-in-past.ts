@@ -33,10 +33,13 @@ export const restartInPast = defineStep({
     // The last one is the leader, if that serves clients.
     const node = exceptNodes(order, ...environment.withoutClients).at(-1)!;
     const { clockJumpMs } = environment;
-    const skew = { mode: 'offset', offsetMs: clockJumpMs };
+    const skew = { mode: 'offset', offsetMs: clockJumpMs } as const;
     await cluster.inject('clock', { target: 'one', ...scope, order: [node], ...skew });
     const writesBefore = traffic.writes;
-    await controls.loadFor(timings.outageSeconds(role), () => traffic.writes >= writesBefore + 20);
+    await controls.load.work(
+      timings.outageSeconds(role),
+      () => traffic.writes >= writesBefore + 20,
+    );
     const writes = traffic.writes - writesBefore;
     const seconds = controls.stopwatch();
     await cluster.inject('kill', { target: 'all', ...scope, order });

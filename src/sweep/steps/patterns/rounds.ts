@@ -14,6 +14,6 @@ export async function inRounds(
     if (round + 1 >= roundsMax / timings.slowness) return;
     if (!(await controls.waitFor(isOver, timings.restartSecondsMax()))) return;
     if (controls.mustStop()) return;
-    if (!(await controls.requireWrites(3))) return;
+    if (!(await controls.load.requireWrites(3))) return;
   }
 }

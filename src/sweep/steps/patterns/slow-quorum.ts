@@ -23,16 +23,16 @@ export const slowQuorum = electionScenario({
     const { controls, role, first, load } = stage;
     const { order, scope } = await controls.membersOf(role);
     const slow = [first.node, ...exceptNodes(order, first.node)].slice(0, majorityOf(order.length));
-    const aim = { target: 'all', ...scope, order: slow };
-    await controls.start('slow-disk', { ...aim, syncMs: slowSyncMs });
+    const aim = { target: 'all', ...scope, order: slow } as const;
+    await controls.faults.start('slow-disk', { ...aim, syncMs: slowSyncMs });
     const accepted = await load.write(first.node, 4);
     const wasSlow = await awaitDiskHit(controls, first.node, 'slow', 0);
-    await controls.start('power-loss', aim);
-    await controls.stop('slow-disk');
+    await controls.faults.start('power-loss', aim);
+    await controls.faults.stop('slow-disk');
     try {
       await stage.connect([slow, exceptNodes(order, ...slow)]);
     } finally {
-      await controls.stop('power-loss');
+      await controls.faults.stop('power-loss');
     }
     const next = await stage.commit(slow, 2);
     if (accepted === 0) throw new Unreached(`${first.node} accepted no write on a slow disk`);

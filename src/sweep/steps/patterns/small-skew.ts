@@ -36,7 +36,7 @@ export const smallSkew = defineStep({
       const node = serving[round % serving.length]!;
       const { clockJumpMs } = controls.environment;
       const offsetMs = Math.max(-clockJumpMs, Math.min(clockJumpMs, offsetsMs[round]!));
-      const skew = { mode: 'offset', offsetMs };
+      const skew = { mode: 'offset', offsetMs } as const;
       await cluster.inject('clock', { target: 'one', ...scope, order: [node], ...skew });
       const { requestsAt } = controls.traffic.fromNow();
       await until.elapsed(skewSeconds);

@@ -30,8 +30,10 @@ export const unreachableLeader = defineStep({
   async run({ cluster, controls, role }) {
     const { environment, timings, traffic } = controls;
     const { order, scope } = await controls.membersOf(role);
-    const cut = { shape: 'deaf-leader', mode: 'disconnect', ...scope, order };
-    const { hitsLeader, leader } = evidenceOf((await controls.start('partition', cut)).value);
+    const cut = { shape: 'deaf-leader', mode: 'disconnect', ...scope, order } as const;
+    const { hitsLeader, leader } = evidenceOf(
+      (await controls.faults.start('partition', cut)).value,
+    );
     const seconds = controls.stopwatch();
     const { acceptedWritesAt } = traffic.fromNow();
     const secondsMax = environment.stallSecondsMax! + timings.outageSeconds(role);

@@ -31,13 +31,13 @@ export async function crashInEachState(controls: StepControls, step: PointFault)
       mayTear ? await afterTornWrite(controls, step) : step,
     );
     const { state, keys, dead, why } = await crashAtPoint(controls, step, trigger, choice);
-    await controls.stop('crash-point');
+    await controls.faults.stop('crash-point');
     await trigger.finish(true);
     if (state === undefined) missed.push(choice.name);
     else tried.push(state);
     if (tried.length === 0) return controls.miss(why ?? 'the crash could not be confirmed');
     controls.triedStates.noteTried(step, keys);
-    await controls.onRecovery({ ...step, state });
+    await controls.host.points?.noteRecovery({ ...step, state });
     options = await optionsNow();
     const { equal = [], due = [], rare = [] } = options ?? {};
     controls.record.states = {
@@ -55,7 +55,7 @@ export async function crashInEachState(controls: StepControls, step: PointFault)
         .some((name) => name !== allKept && name !== 'names-lost');
     const needsSecond = state === allKept ? hadUnsynced : !choice && leavesDebris(state ?? '');
     if (needsSecond && mayLosePower) await losePowerAfterRecovery(controls, dead);
-    if (choice === undefined || !(await controls.checkpoint('audit'))) return;
+    if (choice === undefined || !(await controls.host.checkpoint('audit'))) return;
   }
 }
 
@@ -87,9 +87,12 @@ async function losePowerAfterRecovery(
   controls: StepControls,
   order: readonly NodeId[],
 ): Promise<void> {
-  if (!controls.environment.canInject('power-loss') || !(await controls.checkpoint('recovery')))
+  if (
+    !controls.environment.canInject('power-loss') ||
+    !(await controls.host.checkpoint('recovery'))
+  )
     return;
   await writeFreshKeys(controls);
-  await controls.attempt('power-loss', { target: 'all', order, state: 'data-lost' });
-  await controls.stop('power-loss');
+  await controls.faults.attempt('power-loss', { target: 'all', order, state: 'data-lost' });
+  await controls.faults.stop('power-loss');
 }

@@ -46,10 +46,10 @@ export async function failAtPoint(
 }
 
 async function failLastWrite(controls: StepControls, step: PointFault): Promise<void> {
-  if (!(await controls.waitForWrites(1, controls.timings.restartSecondsMax()))) return;
+  if (!(await controls.load.waitForWrites(1, controls.timings.restartSecondsMax()))) return;
   const trigger = await singleWrites(controls, prepareLoad(controls), pauseSeconds.second);
   const { failed } = await failCall(controls, step, trigger);
-  await controls.holdLoad();
+  await controls.load.hold();
   await cutPower(controls, step, trigger, failed);
 }
 
@@ -117,7 +117,7 @@ async function readOldKeys(controls: StepControls, failed: readonly NodeId[]): P
     .flatMap(({ nodes, servesClients }) => (servesClients ? nodes : []))
     .filter((node) => !withoutClients.includes(node));
   const nodes = failed.every((node) => serving.includes(node)) ? failed : serving;
-  const keys = controls.sampleKeys();
+  const keys = controls.host.sampleKeys();
   if (keys.length > 0)
     await runRound(controls, { keys, nodes, threadsPerNode: 4, operationOf: workload.readOf! });
 }
@@ -137,11 +137,11 @@ async function cutPower(
     .flatMap(({ nodes }) => (nodes.some((node) => surviving.has(node)) ? nodes : []))
     .filter((node) => trigger.nodes.includes(node) && durable.includes(node));
   if (order.length > 0)
-    await controls.attempt('power-loss', { target: 'all', order, state: 'data-lost' });
+    await controls.faults.attempt('power-loss', { target: 'all', order, state: 'data-lost' });
   crashWrites.afterCrash();
   driver.isHeld = false;
-  await controls.stop(family);
-  if (order.length > 0) await controls.stop('power-loss');
+  await controls.faults.stop(family);
+  if (order.length > 0) await controls.faults.stop('power-loss');
   await trigger.finish(true);
 }
 

@@ -38,7 +38,7 @@ export async function holdAtPoint(
       led: preferred.includes(hung),
       isOnlyHungDisk: step.point.call !== 'line' && !step.occasion && !step.source,
     });
-  await controls.stop(family);
+  await controls.faults.stop(family);
   await trigger.finish(true);
 }
 
@@ -86,7 +86,10 @@ async function requireWritesDespite(
     return;
   const seconds = typeof failover === 'object' ? failover.seconds : patienceSeconds;
   record.promises.add('hung-disk');
-  const goesOn = await controls.waitForWrites(1, seconds + environment.operationTimeoutSeconds);
+  const goesOn = await controls.load.waitForWrites(
+    1,
+    seconds + environment.operationTimeoutSeconds,
+  );
   if (goesOn || controls.mustStop()) return;
   const summary = `no write was accepted for ${seconds} s while the disk of ${hung} hung`;
   environment.reportBreach('blocked-by-disk', role, summary);

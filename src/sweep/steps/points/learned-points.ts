@@ -5,6 +5,7 @@ import type { NodeId } from '../../../core/model/ids.ts';
 import type { SweepMarks } from '../../../core/model/sweep.ts';
 import type { Cluster } from '../../../core/seams/runtime.ts';
 import type { StepControls } from '../../controls.ts';
+import type { PointLearner } from '../../host.ts';
 import { selectRunnable } from '../../planner/obstacles.ts';
 import type { PointShare } from '../../planner/share.ts';
 import type { SweptSystem } from '../../planner/system.ts';
@@ -16,7 +17,7 @@ import { budgetOfShard, budgetOfSweep, originOf, shareBesideImages } from './bud
 import { candidatesOf, type PointCandidate } from './candidates.ts';
 import { withoutLateHolds } from './late-lines.ts';
 import { triggerOfStep } from './occasions.ts';
-import type { PointSource } from './point-fault.ts';
+import type { PointFault, PointSource } from './point-fault.ts';
 import { PointQueue, type PointOutcome } from './queue.ts';
 import { stepAtPoint } from './scripts.ts';
 import { PointSurvey, type CallCounts, type SurveyPeriod } from './survey.ts';
@@ -33,7 +34,7 @@ export interface PointKnowledge {
   readonly candidate: PointCandidate | undefined;
 }
 
-export class LearnedPoints {
+export class LearnedPoints implements PointLearner {
   readonly #cluster: Cluster;
   readonly #controls: StepControls;
   readonly #share: PointShare | undefined;
@@ -66,16 +67,19 @@ export class LearnedPoints {
     this.#survey = earlier?.survey ?? new PointSurvey(new Map());
     this.#queue =
       earlier?.queue ?? new PointQueue(controls.environment.depth, controls.triedStates, budgetOf);
-    controls.onSurge = async (seconds) => {
-      await this.#note({ kind: 'surge', seconds });
-      // A shard has had fewer steps in which to meet a rare compaction by chance.
-      return share !== undefined || this.#survey.hasUnexplainedChanges;
-    };
-    // The recovery from an interrupted recovery is not followed further, or there would be no end.
-    controls.onRecovery = (crash) =>
-      this.#note(
-        crash.state && crash.occasion !== 'start' ? { kind: 'recovery', crash } : { kind: 'other' },
-      );
+  }
+
+  async noteSurge(seconds: number): Promise<boolean> {
+    await this.#note({ kind: 'surge', seconds });
+    // A shard has had fewer steps in which to meet a rare compaction by chance.
+    return this.#share !== undefined || this.#survey.hasUnexplainedChanges;
+  }
+
+  /** The recovery from an interrupted recovery is not followed, or there would be no end. */
+  noteRecovery(crash: PointFault): Promise<void> {
+    return this.#note(
+      crash.state && crash.occasion !== 'start' ? { kind: 'recovery', crash } : { kind: 'other' },
+    );
   }
 
   /** Resolves with whether the nodes have changed their disks. */

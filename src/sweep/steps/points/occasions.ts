@@ -28,7 +28,7 @@ export async function prepareTrigger(controls: StepControls, step: PointLead): P
   if (occasion === 'election') return prepareElection(controls);
   if (source?.fault === 'catch-up') return triggerOfStep(controls, source);
   // An action does its harm to writes that the node has applied but not yet stored.
-  if (source) controls.surge();
+  if (source) controls.load.surge();
   await writeFreshKeys(controls);
   if (source?.fault === 'action') return triggerOfStep(controls, source);
   return prepareLoad(controls, step.waitSeconds ?? unknownWaitSeconds);
@@ -42,7 +42,7 @@ export async function triggerOfStep(controls: StepControls, source: PointSource)
 
 export async function writeFreshKeys(controls: StepControls): Promise<void> {
   controls.crashWrites.beforeCrash('half');
-  await controls.requireWrites(leadingWrites);
+  await controls.load.requireWrites(leadingWrites);
 }
 
 /** The crash that leads to the hardest recovery; undefined if it is skipped or impossible. */
@@ -65,7 +65,7 @@ async function prepareStart(
     const choice = { name: source.state ?? harshestState, patienceMs: 1000 };
     const { dead } = await crashAtPoint(controls, source, earlier, choice);
     const finish = (): Promise<void> =>
-      controls.stop('crash-point').then(() => earlier.finish(true));
+      controls.faults.stop('crash-point').then(() => earlier.finish(true));
     if (dead.length > 0) return { ...start, nodes: dead, finish };
     await finish();
   }
@@ -73,8 +73,8 @@ async function prepareStart(
   const fault = { family: 'kill', target: 'all', role: undefined };
   const nodes = controls.environment.nodesAllowing(fault);
   if (nodes.length === 0) return { ...start, nodes, finish: nothing };
-  await controls.start('kill', { target: 'all', order: nodes });
-  return { ...start, nodes, finish: () => controls.stop('kill') };
+  await controls.faults.start('kill', { target: 'all', order: nodes });
+  return { ...start, nodes, finish: () => controls.faults.stop('kill') };
 }
 
 async function prepareStop(controls: StepControls): Promise<Trigger> {
@@ -98,11 +98,11 @@ function prepareElection(controls: StepControls): Trigger {
       for (const role of roles) {
         const { leader, scope } = await controls.membersOf(role);
         if (leader === undefined || hasEnded()) continue;
-        await controls.attempt('pause', { target: 'all', ...scope, order: [leader] });
+        await controls.faults.attempt('pause', { target: 'all', ...scope, order: [leader] });
         const isOver = async (): Promise<boolean> =>
           hasEnded() || ((await environment.leaderOf(role)) ?? leader) !== leader;
         await controls.lastUntil(isOver, timings.electionSecondsMax(role));
-        await controls.stop('pause');
+        await controls.faults.stop('pause');
       }
     },
     finish: nothing,

@@ -15,7 +15,7 @@ export async function singleWrites(
   pauseSeconds: number,
 ): Promise<Trigger> {
   const { driver, environment, traffic } = controls;
-  await controls.holdLoad();
+  await controls.load.hold();
   const spentMs = writesMax * pauseSeconds * 1000;
   return firingInBackground(controls, {
     ...load,

@@ -18,7 +18,7 @@ import { inRounds } from '../patterns/rounds.ts';
 import { type RuleContext, ruleStep } from './rule-step.ts';
 import { type RuledNodes, ruledNodesOf } from './ruled-nodes.ts';
 
-const slowLink = { kind: 'delay', latencyMs: 60, jitterMs: 50 };
+const slowLink = { kind: 'delay', latencyMs: 60, jitterMs: 50 } as const;
 const eventSecondsMax = 30;
 const eventPollMs = 2;
 const idleSeconds = 1.3 * storeSeconds;
@@ -126,7 +126,7 @@ const except = (nodes: readonly NodeId[], ...others: readonly NodeId[]): NodeId[
 async function slowDown({ controls, allNodes }: RuleContext): Promise<void> {
   const { environment } = controls;
   if (allNodes.length < 2 || !environment.canInject('slow-link')) return;
-  await controls.attempt('slow-link', {
+  await controls.faults.attempt('slow-link', {
     ...slowLink,
     target: 'all',
     order: allNodes,
@@ -161,9 +161,9 @@ async function crashInRounds(
     const victims = mayAllCrash(context, 'kill', wanted) ? wanted : wanted.slice(0, 1);
     load.hold();
     const groups = [...victims.map((each) => [each]), except(allNodes, ...victims)];
-    const cut = { groups: groups.filter(({ length }) => length > 0), mode: 'disconnect' };
+    const cut = { groups: groups.filter(({ length }) => length > 0), mode: 'disconnect' } as const;
     if (allNodes.length > 1 && environment.canInject('partition'))
-      await controls.attempt('partition', { ...cut, order: allNodes });
+      await controls.faults.attempt('partition', { ...cut, order: allNodes });
     const isAtOnce = binding === 'all' || (binding === 'some' && round < crashRounds / 2);
     if (!isAtOnce) await awaitIdle(context);
     if (rule.kind !== 'every-gets' || watch.busyNodes(rule).length > 0) cases += 1;

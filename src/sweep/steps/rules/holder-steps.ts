@@ -158,8 +158,8 @@ async function holdWritesTo(context: HolderContext, partner: RoleNodes): Promise
       order: partner.nodes,
       isRepeated: round > 0,
     };
-    if ((await controls.attempt(heldWrites, fault)).type !== 'ok') {
-      await controls.stop(heldWrites);
+    if ((await controls.faults.attempt(heldWrites, fault)).type !== 'ok') {
+      await controls.faults.stop(heldWrites);
       const why = `${holder.node} sent ${partner.name} no write that only a holder sends`;
       if (round === 0) controls.notReached(why, { isFinal: true });
       return;
@@ -168,7 +168,7 @@ async function holdWritesTo(context: HolderContext, partner: RoleNodes): Promise
     // The write goes on as soon as it can do harm, because servers close idle connections.
     const wasReplaced = await requireTakeover(context, holder, { awaitsOverlap: false });
     await cluster.heal('partition');
-    const { value } = await controls.heal(heldWrites);
+    const { value } = await controls.faults.heal(heldWrites);
     if (fields(fields(value)['evidence'])['isWriteLost'] === true)
       controls.notReached(
         `${partner.name} closed the connection of a held write; shorten the lease`,

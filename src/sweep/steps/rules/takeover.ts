@@ -52,7 +52,7 @@ export async function outlastHolder(
   const next = successor();
   if (!hasEnded || next === undefined) return undefined;
   const tookSeconds = seconds();
-  const isSilent = !controls.activeFamilies.includes('kill');
+  const isSilent = !controls.faults.active.includes('kill');
   controls.timings.noteFailover(roles[0]!, { seconds: tookSeconds, isSilent });
 
   const acts = (): number => watch.countSince(before, rule.acted, others);

@@ -3,6 +3,7 @@
  * writes between them. Some bugs need a sequence that no fixed step has, such as the stream
  * that NATS lost after a handful of kills (nats-io/nats-server#6888).
  */
+import type { TargetedFault } from '../../../../nemeses/targets.ts';
 import { leaderFirst, targets } from '../../../../nemeses/targets.ts';
 import { evidenceOf } from '../../../core/faults/evidence.ts';
 import type { Entry } from '../../../core/history/entry.ts';
@@ -42,7 +43,12 @@ export async function runStorm(controls: StepControls, storm: StormFault): Promi
   let hasBackground = false;
   for (let count = 0; count < roundsMin || goesOn(count); count++) {
     // Faults that hit a system which is still down test nothing, and might repair it.
-    if (!(await controls.waitForWrites(writesBetweenRounds, controls.timings.restartSecondsMax())))
+    if (
+      !(await controls.load.waitForWrites(
+        writesBetweenRounds,
+        controls.timings.restartSecondsMax(),
+      ))
+    )
       break;
     const round = rounds.next().value;
     const marksBefore = marks.length;
@@ -107,7 +113,7 @@ class RoundRunner {
     return node !== undefined && victims.includes(node);
   }
 
-  #aimAt(at: StormRole, hitsVictims: boolean): object {
+  #aimAt(at: StormRole, hitsVictims: boolean): Omit<TargetedFault, 'target'> {
     const order = this.#orders.get(at)!;
     return {
       ...(this.#controls.environment.hasRoles && { role: at.role.name }),
@@ -116,18 +122,18 @@ class RoundRunner {
   }
 
   async #begin({ at, family, fields, hitsVictims }: BackgroundFault): Promise<void> {
-    await this.#controls.attempt(family, { ...fields, ...this.#aimAt(at, hitsVictims) });
+    await this.#controls.faults.attempt(family, { ...fields, ...this.#aimAt(at, hitsVictims) });
   }
 
   async #crashRepeatedly(round: StormRound, onCrash: () => void): Promise<void> {
     const { crashed, crashes, hidesPeers } = round;
     const controls = this.#controls;
-    controls.surge();
+    controls.load.surge();
     controls.crashWrites.beforeCrash('half');
     for (const crash of crashes) {
       await controls.wait(crash.upSeconds);
       await this.#crash(crashed, crash);
-      controls.calmDown();
+      controls.load.usual();
       onCrash();
       await controls.wait(crash.downSeconds);
       await this.#restart(crash.family, hidesPeers ? crashed.role.nodes : []);
@@ -152,17 +158,17 @@ class RoundRunner {
     // Power losses of two nodes in turn could add up to that of a majority.
     const isConfined = family === 'power-loss' && at.confinesPowerLoss === true;
     const order = isConfined && this.#random.fork(at.role.name).shuffle(at.role.nodes);
-    await controls.attempt(family, order ? { ...aim, target: 'one', order } : aim);
+    await controls.faults.attempt(family, order ? { ...aim, target: 'one', order } : aim);
   }
 
   async #act(family: string | undefined): Promise<void> {
     if (family === undefined) return;
-    await this.#controls.attempt(family, this.#controls.environment.faultOf(family));
+    await this.#controls.faults.attempt(family, this.#controls.environment.faultOf(family));
     await this.#heal(family);
   }
 
   async #heal(family: string): Promise<Entry> {
-    const completion = await this.#controls.heal(family);
+    const completion = await this.#controls.faults.heal(family);
     if (completion.type === 'ok') this.#unhealed.delete(family);
     else this.#unhealed.add(family);
     return completion;

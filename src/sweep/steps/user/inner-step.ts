@@ -36,14 +36,14 @@ export async function runInnerStep(
   if (step.expand) throw usageError(`${id} stands for several steps`, 'name the files');
   if (whyNot !== undefined) throw new Unreached(`${id} cannot run: ${whyNot}`, { isFinal: true });
   const { missed } = await controls.asInnerStep(id, async () => {
-    const ofScript = controls.activeFamilies;
+    const ofScript = controls.faults.active;
     await performStep(controls, step);
     // A step need not stop a fault that was skipped, or that another nemesis has healed.
-    for (const family of controls.activeFamilies) {
-      if (!ofScript.includes(family)) await controls.stop(family);
+    for (const family of controls.faults.active) {
+      if (!ofScript.includes(family)) await controls.faults.stop(family);
     }
-    controls.calmDown();
-    if (controls.activeFamilies.length > 0) return;
+    controls.load.usual();
+    if (controls.faults.active.length > 0) return;
     await awaitCheckpoint(controls, 'audit', step);
     await requireWrite(controls);
     requireCondition(controls, step);

@@ -20,7 +20,7 @@ export async function runScenarioRounds(
     rounds += 1;
     // The faults of the last audit neither prove nor spoil this round.
     delete controls.record.missed;
-    controls.isAudited = false;
+    controls.faults.isAudited = false;
     controls.crashWrites.reset();
     const miss = await new TracedScript(controls, scenario).run(context);
     context.load.usual();
@@ -28,7 +28,7 @@ export async function runScenarioRounds(
     if (miss) misses.push(miss);
     const isInVain = misses.length === rounds && rounds >= vainRoundsMax;
     if (rounds === repeat || miss?.isFinal || isInVain) break;
-  } while (controls.isAudited || (await controls.checkpoint('audit')));
+  } while (controls.faults.isAudited || (await controls.host.checkpoint('audit')));
   delete controls.record.missed;
   const reached = rounds - misses.length;
   if (controls.mustStop()) controls.observe(`it stopped in round ${rounds} of ${repeat}`);

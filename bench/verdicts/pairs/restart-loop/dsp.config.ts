@@ -1,0 +1,18 @@
+import { defineConfig, defineSystem } from 'dsp-harness';
+import { connectToRegisters } from '../../programs/shared/client.ts';
+
+const store = defineSystem({
+  options: { crashes: 'how many starts after the first end in a crash [4]' },
+  command: ['node', 'server.ts'],
+  environment: ({ listenHost, dataFolder, options }) => ({
+    HOST: listenHost,
+    DATA: dataFolder,
+    CRASHES: options['crashes'] ?? '4',
+  }),
+  restart: 'always',
+  ports: { client: 8080 },
+  offers: ['get', 'put', 'compare-and-set'],
+  connect: connectToRegisters,
+});
+
+export default defineConfig({ systems: { store }, system: 'store', nodes: 1 });

@@ -1,0 +1,37 @@
+/** What a script asks of the cluster or service that it runs in. */
+import type { Key } from '../core/history/entry.ts';
+import type { StepSpec } from './step-spec.ts';
+import type { PointOrigin } from './steps/points/budgets.ts';
+import type { PointFault } from './steps/points/point-fault.ts';
+import type { TimedFault } from './timed-fault.ts';
+
+/** What a step does while crash images are saved. `imageCount` gives their number so far. */
+export type RecordedWork = (imageCount: () => number) => Promise<void>;
+
+export interface StepHost {
+  /** Whether the sweep has seen a problem at which it stops. */
+  mustStop(): boolean;
+  /** Between the faults of one step: waits for recovery, and resolves with whether to go on. */
+  checkpoint(upTo: 'recovery' | 'audit', innerStep?: StepSpec): Promise<boolean>;
+  /** Performs a step by its id, as a part of a scenario. */
+  runStep(id: string, options?: { readonly optional?: boolean }): Promise<void>;
+  /** Injects and heals one fault, under a load that suits it. */
+  underFault(fault: TimedFault): Promise<void>;
+  /** Written keys, as an audit would choose them; none if the workload cannot read them. */
+  sampleKeys(): readonly Key[];
+  /** Absent if the sweep learns no points. */
+  readonly points?: PointLearner | undefined;
+  /** Absent if the run cannot try crash images. */
+  readonly images?: ImageSource | undefined;
+}
+
+export interface PointLearner {
+  /** Resolves with whether a longer surge might show further points. */
+  noteSurge(seconds: number): Promise<boolean>;
+  noteRecovery(crash: PointFault): Promise<void>;
+}
+
+export interface ImageSource {
+  /** Resolves with a function that records crash images during its work. */
+  prepare(origin: PointOrigin): Promise<(work: RecordedWork) => Promise<void>>;
+}

@@ -1,0 +1,40 @@
+/** What has happened in the current step. */
+import type { Key } from '../core/history/entry.ts';
+import type { NodeId } from '../core/model/ids.ts';
+import type { PromiseName } from '../core/model/promises.ts';
+import type { StepStates } from '../core/model/sweep.ts';
+import type { RoleNodes } from '../core/model/topology.ts';
+
+export interface StepRecord {
+  readonly writesBefore: number;
+  /** The evidence that its condition was met. */
+  observed?: string;
+  readonly crashed: Set<NodeId>;
+  /** The promises that its script has seen kept or broken. */
+  readonly promises: Set<PromiseName>;
+  /** Why it has not tested what it is meant to. */
+  missed?: string;
+  isUnreached?: true;
+  /** The history shows a violation, such as an exit. */
+  hasProblem?: true;
+  /** Another attempt would not get further. */
+  isFinal?: true;
+  /** For the audit: keys that a scenario wrote, and a node that may have diverged. */
+  readonly keys: Key[];
+  suspect?: NodeId;
+  states?: StepStates;
+  /** A failover that was awaited in vain, with a stopwatch that began with the wait. */
+  overdue?: {
+    readonly role: RoleNodes;
+    readonly old: NodeId;
+    readonly seconds: () => number;
+    readonly hasResigned: boolean;
+  };
+}
+
+export const emptyRecord = (writesBefore: number): StepRecord => ({
+  writesBefore,
+  crashed: new Set(),
+  promises: new Set(),
+  keys: [],
+});
