@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { nodeExited } from '../../../checkers/exit-marks.ts';
+import type { Entry } from '../../core/history/entry.ts';
 import { nsPerSecond } from '../../core/time.ts';
 import type { StepEnvironment } from '../environment.ts';
 import { role, ToyCluster } from '../toy-cluster.fixture.ts';
@@ -66,4 +68,25 @@ test('a replica that need not catch up gets a warning', async () => {
   const promises = { catchUp: false };
   const { reports } = await watch('snapshot-installed', everySecondBetween(5, 99), { promises });
   expect(reports).toEqual(['warning repeating-event']);
+});
+
+test.each([
+  ['signal SIGSEGV', 99, ['restart-loop']],
+  ['signal SIGSEGV', 6, []],
+  ['exit code 0', 99, []],
+])('a node that ends with %s each second, %i times, gives %j', async (how, times, expected) => {
+  const reports: string[] = [];
+  const reportBreach = (type: string): void => void reports.push(type);
+  const cluster = new ToyCluster({ environment: { faultRoles: [role], reportBreach } });
+  await cluster.run(async (controls) => {
+    const { clock, listeners } = controls.environment;
+    const repetitions = new RepetitionWatch(controls);
+    await repetitions.measure(() => controls.wait(4));
+    const exit = { f: nodeExited, value: { node: 'n2', how, outcome: 'restarted' } } as Entry;
+    for (let second = 0; second < times; second++)
+      clock.after(second * nsPerSecond, () => listeners.forEach((listener) => listener(exit)));
+    await controls.wait(4);
+    await repetitions.afterStep();
+  });
+  expect(reports).toEqual(expected);
 });

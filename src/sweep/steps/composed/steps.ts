@@ -90,11 +90,11 @@ function stepsOf(role: RoleNodes, system: SweptSystem): Step[] {
   const chosen = new Set(resolved.sweep!.depth === 'all' ? [...covering, ...runnable] : covering);
   // One step stands for each part that cannot run, so that the result says why. A fault that the
   // run lacks is listed by its plain step.
-  const families = [...resolved.nemeses.map(({ family }) => family), ...(skip ?? [])];
+  const families = new Set([...resolved.nemeses.map(({ family }) => family), ...(skip ?? [])]);
   const blocked = parts
     .filter(
       (part) =>
-        part.kind !== 'fault' || familiesOfPart(part).every((each) => families.includes(each)),
+        part.kind !== 'fault' || familiesOfPart(part).every((each) => families.has(each)),
     )
     .filter((part) => part !== killOfAll && !runnable.some((each) => includes(each, part)))
     .flatMap((part) => all.filter((each) => includes(each, part)).slice(0, 1));

@@ -3,8 +3,7 @@
  * writes between them. Some bugs need a sequence that no fixed step has, such as the stream
  * that NATS lost after a handful of kills (nats-io/nats-server#6888).
  */
-import type { TargetedFault } from '../../../../nemeses/targets.ts';
-import { leaderFirst, targets } from '../../../../nemeses/targets.ts';
+import { leaderFirst, targets, type TargetedFault } from '../../../../nemeses/targets.ts';
 import { evidenceOf } from '../../../core/faults/evidence.ts';
 import type { Entry } from '../../../core/history/entry.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
