@@ -56,7 +56,7 @@ test("a user's situation meets every fault and ending, and runs its rounds", asy
   const config = configWith(situation(anyFollower, 'rounds: 2,'));
   const { stdout } = await sweep(`${config} --list`);
   const parts = Array.from(stdout.matchAll(/^ {2}own\+(\S+)\+(\S+):follower +mine$/gm));
-  expect(new Set(parts.map(([, fault]) => fault)).size).toBe(5);
+  expect(new Set(parts.map(([, fault]) => fault)).size).toBe(10);
   expect(new Set(parts.map(([, , ending]) => ending)).size).toBe(3);
 
   expect(await sweep(`${config} --only own+pause+peer-away:follower`)).toMatchObject({
@@ -107,4 +107,15 @@ test('dsp explain describes each part of a step', async () => {
   const { stdout } = await dsp('explain after-compaction+defragment+peer-away:db:follower');
   expect(stdout).toMatch(/situation +A follower has just logged compaction/);
   expect(stdout).toMatch(/ending +The victim's best peers are cut off/);
+});
+
+test.for([
+  ['', 90],
+  ['--recovery-bound-seconds 15', 15],
+] as const)('with "%s", lists of members get %i s to agree at the end', async ([flag, seconds]) => {
+  const gossip = '--pattern gossip-dissemination --workload membership';
+  const { exitCode, stdout } = await sweep(`${gossip} --only kill:all ${flag}`.trim());
+  expect(exitCode, stdout).toBe(0);
+  const history = readFileSync(join(folder, 'latest/history.jsonl'), 'utf8');
+  expect(history).toContain(`"agreeWithinSeconds":${seconds},`);
 });

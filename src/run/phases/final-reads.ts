@@ -12,6 +12,7 @@ import { untilCompletion } from '../../core/generator/until.ts';
 import type { Entry, Key } from '../../core/history/entry.ts';
 import { firstReadsDone } from '../../core/model/calm.ts';
 import { finalReadsFailed } from '../../core/model/key-retries.ts';
+import { hasFixedBound, patienceSeconds } from '../../core/model/plan.ts';
 import { clientNodes } from '../../core/model/topology.ts';
 import type { QueueLedger } from '../../core/seams/workload.ts';
 import { nsPerSecond, sleep } from '../../core/time.ts';
@@ -111,6 +112,16 @@ function recoveryCounts({ plan, rules, observations }: ActiveRun): object {
   return { recoveredThreads: observations.threadsWithOk(threads).size, threads };
 }
 
+/**
+ * A failure detector may drop a member only some seconds after the last step, and needs the same
+ * patience then as within a step.
+ */
+function agreementSecondsMax({ plan, resolved, checks }: ActiveRun): number {
+  const listsMembers = checks.some(({ checker }) => checker === 'members');
+  const isPatient = listsMembers && resolved.sweep !== undefined && !hasFixedBound(plan);
+  return isPatient ? patienceSeconds : plan.recoveryBoundSeconds;
+}
+
 interface ConvergenceOptions {
   /** The fields that every mark `final-reads` has. */
   readonly mark: object;
@@ -127,7 +138,7 @@ async function runConvergenceReads(
   { mark, anyOrder }: ConvergenceOptions,
 ): Promise<void> {
   const { plan, rules, resolved, cluster, calm, interpreter, observations, signal } = run;
-  const boundSeconds = plan.recoveryBoundSeconds;
+  const boundSeconds = agreementSecondsMax(run);
   const { withoutClients } = resolved.system;
   const afterSeconds = calm.agreeWithinSeconds;
   // The nodes get `afterSeconds` to agree, of which the quiet period has already passed.
