@@ -68,6 +68,8 @@ export const catchingUp = defineSituation({
   name: 'catching-up',
   description: 'A follower that is far enough behind to need a snapshot has just been reconnected',
   needs: { faults: ['partition'] },
+  // The fault may come before the transfer, or after it.
+  rounds: 2,
   async reach({ cluster, until }) {
     const victim = await cluster.lagFollower();
     const peers = await peersOf(cluster, victim);

@@ -93,8 +93,7 @@ function stepsOf(role: RoleNodes, system: SweptSystem): Step[] {
   const families = new Set([...resolved.nemeses.map(({ family }) => family), ...(skip ?? [])]);
   const blocked = parts
     .filter(
-      (part) =>
-        part.kind !== 'fault' || familiesOfPart(part).every((each) => families.has(each)),
+      (part) => part.kind !== 'fault' || familiesOfPart(part).every((each) => families.has(each)),
     )
     .filter((part) => part !== killOfAll && !runnable.some((each) => includes(each, part)))
     .flatMap((part) => all.filter((each) => includes(each, part)).slice(0, 1));
