@@ -111,12 +111,19 @@ export function lossText(effects: readonly unknown[]): string | undefined {
     ...(gone.length === 0 ? [] : [`lost ${gone.join(' and ')}`]),
     ...(restored === undefined ? [] : [`brought back ${restored}`]),
   ];
-  const assumption = losses.some(({ assumesSyncfs }) => assumesSyncfs === true)
-    ? ' (a large write-back of mapped pages counted as a syncfs)'
-    : '';
+  const assumption = syncRemark(losses);
   if (parts.length === 0) return `lost 0 unsynced bytes${assumption}`;
   const missesSyncs = losses.some(({ missesSyncfs }) => missesSyncfs === true);
   return `${parts.join(', ')}${missesSyncs ? ' (sync and syncfs do not count on this host: see dsp doctor)' : assumption}`;
+}
+
+/** Why a power loss may have lost less than the node had left unsynced. */
+function syncRemark(losses: readonly Readonly<Record<string, unknown>>[]): string {
+  if (losses.some(({ assumesSyncfs }) => assumesSyncfs === true))
+    return ' (a large write-back of mapped pages counted as a syncfs)';
+  return losses.some(({ sawSyncfs }) => sawSyncfs === true)
+    ? ' (after a sync of the whole disk, which any program on the host can cause)'
+    : '';
 }
 
 function filesText(files: readonly unknown[]): string | undefined {

@@ -13,6 +13,8 @@ export interface PowerLoss {
   readonly missesSyncfs?: true;
   /** Present if a large write-back of mapped pages counted as a `syncfs`, so less may be lost. */
   readonly assumesSyncfs?: true;
+  /** Present if a `sync` or `syncfs` had made all data durable. The node need not have called it. */
+  readonly sawSyncfs?: true;
   /** The crash state that was made. The demo programs' disks have none of the fields from here. */
   readonly state?: string;
   readonly model?: LossModel;

@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { hasExt4, newExt4 } from '../../../../test/support/ext4.ts';
 import { hasProgram } from '../../../../test/support/needs.ts';
 import { canServeDisks, mountedDisk } from '../../../../test/support/served-disk.ts';
+import { lossText } from '../../../core/faults/fault-effect.ts';
 
 const prelude = `
 import ctypes, errno, mmap, sys, time
@@ -117,6 +118,12 @@ describe.runIf(canServeDisks() && hasPython && hasProgram('perl', 'perl'))('a se
     await python(mounted.inside, setUp, `setxattr(f, 'user.b', b'')`);
     const { changes } = await mounted.disk.losePower('names-lost');
     expect(changes).toMatchObject([{ file: 'file#user.b', kind: 'name-lost' }]);
+  });
+
+  test('says so if a sync of the whole disk came before a power loss', async () => {
+    await using mounted = await mountedDisk('seen');
+    await python(mounted.inside, setUp, 'libc.syncfs(f)');
+    expect(lossText([await mounted.disk.losePower()])).toContain('a sync of the whole disk');
   });
 
   test('says so if many mapped pages came with what it took for a syncfs', async () => {

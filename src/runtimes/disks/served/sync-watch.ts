@@ -52,16 +52,18 @@ export class SyncWatch {
   /** The write-back that began with the latest write of the marker. */
   #latest = { startMs: -Infinity, lastMs: -Infinity, bytes: 0 };
   #assumesSyncfs = false;
+  #sawSyncfs = false;
 
   constructor(folder: string, onSync: () => void) {
     this.#folder = folder;
     this.#onSync = onSync;
   }
 
-  get blindSpots(): Pick<PowerLoss, 'missesSyncfs' | 'assumesSyncfs'> {
+  get blindSpots(): Pick<PowerLoss, 'missesSyncfs' | 'assumesSyncfs' | 'sawSyncfs'> {
     return {
       ...(this.#hasFailed && { missesSyncfs: true }),
       ...(this.#assumesSyncfs && { assumesSyncfs: true }),
+      ...(this.#sawSyncfs && { sawSyncfs: true }),
     };
   }
 
@@ -111,6 +113,7 @@ export class SyncWatch {
     const marker = [...this.#watched].find((each) => each.inode === inode);
     if (marker === undefined) return true;
     marker.isDirty = false;
+    this.#sawSyncfs = true;
     this.#onSync();
     const nowMs = performance.now();
     this.#latest = { startMs: nowMs, lastMs: nowMs, bytes: 0 };
