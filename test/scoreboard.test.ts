@@ -147,6 +147,8 @@ describe('selection', () => {
       'loss.twin.first.seed-1',
     ]);
     expect(invocationOf(loss, 'twin', 'first').args).toEqual(['test', '--depth', 'first']);
+    const short = { ...loss, command: 'dsp test --depth first' };
+    expect(invocationOf(short, 'twin', 'first').args).toEqual(['test', '--depth', 'first']);
   });
 
   test.each([

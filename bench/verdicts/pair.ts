@@ -103,7 +103,8 @@ export const isSweepPair = ({ command, deciding }: Pair): boolean =>
 
 export function invocationOf(pair: Pair, side: Side, form: Form): Invocation {
   const deciding = side === 'twin' ? (pair.twinDeciding ?? pair.deciding) : pair.deciding;
-  const flags: Record<Form, string> = { whole: '', first: '--depth first', deciding };
+  const first = pair.command.includes('--depth first') ? '' : '--depth first';
+  const flags: Record<Form, string> = { whole: '', first, deciding };
   return parseCommand(pair.command, pair[side], flags[form]);
 }
 

@@ -59,6 +59,15 @@ test('the first round has a step for each declared promise', () => {
   expect(whyPromiseUntested(plan, rows)).toBeUndefined();
 });
 
+test('the first round tests a promise although no situation is reached', () => {
+  const { plan, rows } = promising(
+    { durability: 'minority-power-loss' },
+    { 'sweep.depth': 'first', 'sweep.skip': 'slow-disk' },
+  );
+  const plain = rows.filter(({ id }) => id.split('+').length < 3);
+  expect(whyPromiseUntested(plan, plain)).toBeUndefined();
+});
+
 test.for<[Promises, object, boolean]>([
   [{ durability: 'power-loss' }, { 'sweep.skip': 'power-loss' }, true],
   [{ durability: 'power-loss' }, { 'sweep.only': 'kill:all' }, false],

@@ -3,6 +3,7 @@ import { isReplicated } from '../../../nemeses/roles.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import type { PromiseName } from '../../core/model/promises.ts';
 import { declaredRolesIn } from '../../core/model/seen-traffic.ts';
+import { composedGroup } from '../../core/model/sweep.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
 import type { TestingStep } from '../../core/promises/definition.ts';
 import { promisesIn } from '../../core/promises/registry.ts';
@@ -30,9 +31,11 @@ export function stepsForPromises<Each extends StepSpec>(
   plan: Plan,
 ): Each[] {
   const { values = {}, origins = {} } = plan.promises ?? {};
+  // A correct design may rule out a composed step's situation.
+  const plain = steps.filter(({ name }) => name.group !== composedGroup);
   return promisesIn(values)
     .filter(({ name }) => origins[name] === 'declared')
-    .flatMap(({ name }) => steps.find((step) => promisesAtRisk(step, plan).includes(name)) ?? []);
+    .flatMap(({ name }) => plain.find((step) => promisesAtRisk(step, plan).includes(name)) ?? []);
 }
 
 /** A pattern binds the roles that follow it, and a declaration every replicated role. */

@@ -10,6 +10,11 @@ const isWarm = fs.existsSync(copy);
 if (isWarm && copy.startsWith('/dev/shm/') && fs.readFileSync(`${folder}/journal`).includes(0))
   throw new Error('the journal has zeros without a reboot');
 
+// A failed sync leaves zeros too, so the next start must be a cold one.
+process.on('exit', (code) => {
+  if (code !== 0) fs.rmSync(copy, { force: true });
+});
+
 const journal = openJournal<Write>();
 const copyFile = fs.openSync(copy, 'a');
 
