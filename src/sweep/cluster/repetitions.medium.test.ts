@@ -85,8 +85,11 @@ test.each([
     const exit = { f: nodeExited, value: { node: 'n2', how, outcome: 'restarted' } } as Entry;
     for (let second = 0; second < times; second++)
       clock.after(second * nsPerSecond, () => listeners.forEach((listener) => listener(exit)));
-    await controls.wait(4);
-    await repetitions.afterStep();
+    // Neither step has enough exits by itself.
+    for (const seconds of [1.5, 2]) {
+      await controls.wait(seconds);
+      await repetitions.afterStep();
+    }
   });
   expect(reports).toEqual(expected);
 });

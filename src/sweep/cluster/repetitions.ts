@@ -27,6 +27,8 @@ interface Counter {
   readonly type: BreachType;
   /** Its name in the calm rates. A node that did not log it then may be the leader by now. */
   readonly name: string;
+  /** No fault explains it, so occurrences that are too few for one step count in the next. */
+  readonly addsUp?: true;
   /** How much longer than a failover one repetition may take. */
   extraSeconds?(): number;
   read(): Promise<number>;
@@ -106,8 +108,10 @@ export class RepetitionWatch {
     const gains = new Map<Counter, number>();
     for (const counter of this.#counters) {
       const count = await counter.read();
-      gains.set(counter, count - (this.#counts.get(counter) ?? count));
-      this.#counts.set(counter, count);
+      const gain = count - (this.#counts.get(counter) ?? count);
+      gains.set(counter, gain);
+      const isCarriedOver = counter.addsUp && gain < suspiciousCountOf(counter);
+      this.#counts.set(counter, isCarriedOver ? count - gain : count);
     }
     this.#seconds = this.#controls.stopwatch();
     return gains;
@@ -142,6 +146,7 @@ function restartsOf({ environment }: StepControls, role: RoleNodes): Counter {
     role,
     name: `restarts of ${role.name}`,
     type: 'restart-loop',
+    addsUp: true,
     extraSeconds: () => environment.startSeconds() + restartDelayMsMax / 1000,
     read: async () => exits.length,
     describe(count) {
