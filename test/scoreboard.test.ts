@@ -405,12 +405,13 @@ describe('the totals', () => {
     expect(groupsTable(pairs, rowsWith())).toContain('| `disks` | 1 | 1 of 1 | - |');
   });
 
-  test("the README's three lines tell whole commands from deciding steps", () => {
+  test("the README's lines tell whole commands from deciding steps", () => {
     const rows = rowsWith(resultWith({ form: 'first', outcome: 'missed' }));
     expect(summaryOf(pairs, rows).split('\n')).toEqual([
       expect.stringMatching(/3 bugs, 2 were tested with the whole command .* found 1\.$/),
       expect.stringMatching(/^For 1, only the step .* found 0\. `--depth first` found 0 of 1\.$/),
-      expect.stringMatching(/accused 2 of 2 .* whole command, and 0 of 1 with that step/),
+      expect.stringMatching(/accused 2 of 2 .* whole command, 0 of 1 with that step/),
+      '0 of 0 at that depth.',
     ]);
   });
 });

@@ -17,7 +17,8 @@ export function summaryOf(pairs: readonly Pair[], rows: readonly BoardRow[]): st
   return [
     `Of the scoreboard's ${pairs.length} bugs, ${whole.bugs} were tested with the whole command that a user would run, and dsp found ${whole.found}.`,
     `For ${deciding.bugs}, only the step that is known to show the bug was run, and it found ${deciding.found}. \`--depth first\` found ${first.found} of ${first.bugs}.`,
-    `dsp accused ${whole.accused} of ${whole.twins} correct programs with the whole command, and ${deciding.accused} of ${deciding.twins} with that step alone.`,
+    `dsp accused ${whole.accused} of ${whole.twins} correct programs with the whole command, ${deciding.accused} of ${deciding.twins} with that step alone, and`,
+    `${first.accused} of ${first.twins} at that depth.`,
   ].join('\n');
 }
 

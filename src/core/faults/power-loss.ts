@@ -13,7 +13,7 @@ export interface PowerLoss {
   readonly missesSyncfs?: true;
   /** Present if a large write-back of mapped pages counted as a `syncfs`, so less may be lost. */
   readonly assumesSyncfs?: true;
-  /** Present if a `sync` or `syncfs` had made all data durable. The node need not have called it. */
+  /** Present if a `sync` or `syncfs` by any program had made all data durable. */
   readonly sawSyncfs?: true;
   /** The crash state that was made. The demo programs' disks have none of the fields from here. */
   readonly state?: string;

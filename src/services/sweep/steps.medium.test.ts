@@ -163,7 +163,13 @@ describe('the step for a lease', () => {
 
 test('keeps a setting that equals its default, and derives the others', async () => {
   const { plan, sweep } = await planned({ rate: ['100'] });
-  expect(sweep).toEqual({ rateOpsPerSec: 100, keepsGoing: false, depth: 'reduced', scenarios: [] });
+  expect(sweep).toEqual({
+    rateOpsPerSec: 100,
+    keepsGoing: false,
+    depth: 'reduced',
+    scenarios: [],
+    stepParts: [],
+  });
   expect(replayCommand(plan)).toMatch(/sweep --runtime docker --rate 100 --seed 1$/);
 });
 
