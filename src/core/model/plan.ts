@@ -180,6 +180,10 @@ export const defaultRecoveryBoundSeconds = 20;
 /** How long a sweep waits for a failover or a recovery, unless the user has set the bound. */
 export const patienceSeconds = 90;
 
+/** Whether the workload asks the nodes for their members. */
+export const listsMembers = (checks: readonly { readonly checker: string }[] = []): boolean =>
+  checks.some(({ checker }) => checker === 'members');
+
 export const hasFixedBound = ({
   recoveryBoundSeconds,
   given,

@@ -12,7 +12,7 @@ import { untilCompletion } from '../../core/generator/until.ts';
 import type { Entry, Key } from '../../core/history/entry.ts';
 import { firstReadsDone } from '../../core/model/calm.ts';
 import { finalReadsFailed } from '../../core/model/key-retries.ts';
-import { hasFixedBound, patienceSeconds } from '../../core/model/plan.ts';
+import { hasFixedBound, listsMembers, patienceSeconds } from '../../core/model/plan.ts';
 import { clientNodes } from '../../core/model/topology.ts';
 import type { QueueLedger } from '../../core/seams/workload.ts';
 import { nsPerSecond, sleep } from '../../core/time.ts';
@@ -117,8 +117,7 @@ function recoveryCounts({ plan, rules, observations }: ActiveRun): object {
  * patience then as within a step.
  */
 function agreementSecondsMax({ plan, resolved, checks }: ActiveRun): number {
-  const listsMembers = checks.some(({ checker }) => checker === 'members');
-  const isPatient = listsMembers && resolved.sweep !== undefined && !hasFixedBound(plan);
+  const isPatient = listsMembers(checks) && resolved.sweep !== undefined && !hasFixedBound(plan);
   return isPatient ? patienceSeconds : plan.recoveryBoundSeconds;
 }
 

@@ -3,6 +3,7 @@
  * the hardest cases of the promises, the default depth every pair of parts, and `all` every triple.
  */
 import { sweepShard } from '../../../core/model/shard.ts';
+import { listsMembers } from '../../../core/model/plan.ts';
 import { composedGroup } from '../../../core/model/sweep.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import { promisesIn } from '../../../core/promises/registry.ts';
@@ -62,7 +63,7 @@ export const composedSteps: StepDefinition = {
 
 /** Every part waits for writes, and the workload `membership` only reads. */
 const rolesOf = (system: SweptSystem): RoleNodes[] =>
-  system.plan.checks?.some(({ checker }) => checker === 'members')
+  listsMembers(system.plan.checks)
     ? []
     : targetRolesOf(system).filter((role) => survivesOneLoss(role) && hasPeerLinks(role));
 
