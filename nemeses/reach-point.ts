@@ -14,6 +14,8 @@ export interface PointApproach {
   readonly during?: 'start' | 'stop';
   /** The length of the action that leads to the point, by which the time limit grows. */
   readonly actionMs?: number;
+  /** How long running targets may take to reach the point, besides `actionMs`. */
+  readonly waitMs?: number;
 }
 
 export interface Reached<Result> {
@@ -24,8 +26,7 @@ export interface Reached<Result> {
   readonly elapsedMs: () => number;
 }
 
-/** How long the targets may take to reach the point. */
-const waitMsMax = 5000;
+const defaultWaitMs = 5000;
 /** Leaves time to end the fault before the interpreter gives up on it. */
 const longestWaitMs = 45_000;
 /** Once one target is there, the others get this long. Starts drift further apart. */
@@ -42,7 +43,7 @@ export const crashPointsOf = (cluster: Cluster): CrashPoints => disksOf(cluster)
 export async function reachPoint<Result>(
   cluster: Cluster,
   targets: readonly NodeId[],
-  { during, actionMs = 0 }: PointApproach,
+  { during, actionMs = 0, waitMs = defaultWaitMs }: PointApproach,
   trap: (node: NodeId) => Promise<Result | undefined>,
   untilMissed?: (signal: AbortSignal) => Promise<void>,
 ): Promise<Reached<Result>> {
@@ -69,7 +70,7 @@ export async function reachPoint<Result>(
   void leading
     ?.then(() => wait(during === 'start' ? afterStartMs + actionMs : 0, first))
     .then(() => first.abort());
-  await wait(during ? longestWaitMs : Math.min(waitMsMax + actionMs, longestWaitMs), first);
+  await wait(during ? longestWaitMs : Math.min(waitMs + actionMs, longestWaitMs), first);
   first.abort();
   if (results.size > 0) await wait(othersMsMax[during ? 'starting' : 'running'], all);
   const cancelFailures = await attemptAll(targets, (node) => crashPointsOf(cluster).cancel(node));

@@ -39,7 +39,7 @@ export type { TrafficComparison, TrafficDefinition } from './config/definitions/
 export type { RolesDefinition } from './config/definitions/define-system.ts';
 export { defineSystem } from './config/definitions/define-system.ts';
 export type { MemberChangeContext, MembershipDefinition } from './core/seams/membership.ts';
-export type { SystemDefinition } from './config/definitions/define-system.ts';
+export type { SystemDefinition, VariedSetting } from './config/definitions/define-system.ts';
 export type {
   StatusContext,
   Environment,

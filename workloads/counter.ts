@@ -84,6 +84,7 @@ export const counter = {
   poolsSessions: true,
   // The checks stay valid if any of the writes are left out.
   mayOmitWrites: true,
+  loadCalls: ['add', 'read'],
 
   // `readersApart` gives the reads to one half of the clients and the adds to the other.
   // `distinctAmounts` of the rules is off only for plans recorded by older versions of dsp, so that

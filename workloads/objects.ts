@@ -4,6 +4,7 @@
  */
 import type { Key } from '../src/core/history/entry.ts';
 import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
+import type { WorkloadContext } from '../src/core/seams/workload.ts';
 import type { Random } from '../src/core/random.ts';
 import { fromFunction, inOrder } from '../src/core/generator/operations.ts';
 import { perKey } from '../src/core/generator/per-key.ts';
@@ -20,15 +21,22 @@ const operationsPerKey = 120;
 /** How often each key is read at the end, so that more than one node serves it. */
 const finalRounds = 2;
 
+export const loadKeys = 'load.keys';
+
+/** How many keys are in use at a time, if the option says. */
+export const keyCountOf = ({ options }: Pick<WorkloadContext, 'options'>): number | undefined =>
+  loadKeys in options ? Number(options[loadKeys]) : undefined;
+
 /** Uses several keys at a time, each with its own share of the operations; then new keys. */
 export const keysInTurn = (
   random: Random,
   operations: (random: Random, key: Key) => Generator,
   operationsMax = operationsPerKey,
+  window = keysAtATime,
 ): Generator =>
   perKey({
     keys: (n) => n,
-    window: keysAtATime,
+    window,
     operationsMax,
     generator: (key) => operations(random.fork(`key/${key}`), key),
   });

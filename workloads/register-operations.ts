@@ -8,7 +8,7 @@ import type { Value } from '../src/core/seams/system.ts';
 import type { Perform, Workload, WorkloadContext } from '../src/core/seams/workload.ts';
 import type { Random } from '../src/core/random.ts';
 import { fromFunction } from '../src/core/generator/operations.ts';
-import { onRecoveryKey } from './objects.ts';
+import { keyCountOf, keysInTurn, onRecoveryKey } from './objects.ts';
 import type { RegisterCalls } from './register-calls.ts';
 
 /** How many of 20 operations are reads and writes. The rest are compare-and-sets. */
@@ -29,6 +29,9 @@ export const registerOperations =
         ? { f: 'write', value: n }
         : { f: 'compare-and-set', value: [lastWritten(random, n), n] };
     });
+
+export const registerLoad = (context: WorkloadContext): Generator =>
+  keysInTurn(context.random, registerOperations(context), undefined, keyCountOf(context));
 
 /**
  * Draws the kind of an operation from the first number of its own random stream. So `lastWritten`

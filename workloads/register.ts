@@ -10,13 +10,13 @@
 import type { CheckerSpec } from '../src/core/seams/checker.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
 import { route } from '../src/core/generator/route.ts';
-import { recoveryAttempts, keysInTurn, readEveryKey, readOf, overwriteOf } from './objects.ts';
+import { recoveryAttempts, readEveryKey, readOf, overwriteOf } from './objects.ts';
 import { readersApart } from './readers-apart.ts';
 import { registerCalls, type RegisterCalls } from './register-calls.ts';
 import {
   refusedWriteOf,
   registerClient,
-  registerOperations,
+  registerLoad,
   registerTrial,
 } from './register-operations.ts';
 import { session } from './session.ts';
@@ -35,10 +35,11 @@ export const register = {
   poolsSessions: true,
   // The checks stay valid if any of the writes are left out.
   mayOmitWrites: true,
+  loadCalls: ['write', 'read', 'compare-and-set'],
+  variesKeys: true,
 
   // `readersApart` gives the reads to one half of the clients and the writes to the other.
-  generator: (context) =>
-    route(readersApart, keysInTurn(context.random, registerOperations(context))),
+  generator: (context) => route(readersApart, registerLoad(context)),
 
   // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random, concurrency }, thread) =>

@@ -9,6 +9,7 @@ import type { Entry } from '../src/core/history/entry.ts';
 import type { Random } from '../src/core/random.ts';
 import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
 import type { WorkloadContext } from '../src/core/seams/workload.ts';
+import { keyCountOf } from './objects.ts';
 import { firstRevision, newestIn, watchFrom } from './watch.ts';
 
 /** The keys that are overwritten. Each other key is created once, and deleted much later. */
@@ -17,7 +18,7 @@ export const hotKeys: readonly string[] = ['k1', 'k2', 'k3', 'k4', 'k5'];
 /** The shares of a writer's operations. The rest are reads. */
 const share = { overwrite: 0.2, createOrDelete: 0.5, rewind: 0.04 };
 /** A key is deleted when this many newer ones have been created. */
-const keysAlive = 100;
+const defaultKeysAlive = 100;
 /** How far a watch begins in the past, at most, and in the future. */
 const revisionsBehindMax = 500;
 const revisionsAhead = 300;
@@ -42,7 +43,9 @@ interface LoadState {
 /** An operation, and how it changes the state. */
 type Choice = readonly [operation: OperationSpec, change?: Partial<LoadState>];
 
-export function revisionOperations({ random, concurrency, lacks }: WorkloadContext): Generator {
+export function revisionOperations(context: WorkloadContext): Generator {
+  const { random, concurrency, lacks } = context;
+  const keysAlive = keyCountOf(context) ?? defaultKeysAlive;
   const offersProgress = lacks?.includes('read-progress') !== true;
   const kindOf = (thread: number): ClientKind => {
     if (thread < concurrency / 2) return 'writer';
@@ -51,7 +54,7 @@ export function revisionOperations({ random, concurrency, lacks }: WorkloadConte
   const choose = (state: LoadState, thread: number): Choice => {
     const drawn = random.fork(String(state.count));
     const kind = kindOf(thread);
-    if (kind === 'writer') return writerChoice(state, thread, drawn);
+    if (kind === 'writer') return writerChoice(state, thread, drawn, keysAlive);
     if (kind === 'live-watcher') return [watchFrom(state.positions.get(thread) ?? firstRevision)];
     if (offersProgress && drawn.chance(progressShare)) return [askProgress(state, drawn)];
     return watchAhead(state, thread);
@@ -64,8 +67,8 @@ export function revisionOperations({ random, concurrency, lacks }: WorkloadConte
         const next = from({ ...state, ...change, count: state.count + 1 });
         return operationStep({ ...operation, thread }, next);
       },
-      update(context, entry) {
-        const thread = context.threadOf(entry.process);
+      update(threads, entry) {
+        const thread = threads.threadOf(entry.process);
         if (entry.type !== 'ok' || typeof thread !== 'number') return self;
         return from({ ...state, ...learnedFrom(entry, state, thread, kindOf(thread)) });
       },
@@ -82,16 +85,17 @@ export function revisionOperations({ random, concurrency, lacks }: WorkloadConte
   });
 }
 
-function writerChoice(state: LoadState, thread: number, drawn: Random): Choice {
+function writerChoice(state: LoadState, thread: number, drawn: Random, keysAlive: number): Choice {
+  const keys = hotKeys.slice(0, keysAlive);
   const { count, keysCreated, keysDeleted } = state;
   const resumeAt = state.positions.get(thread);
   if (resumeAt !== undefined) return [watchFrom(resumeAt), moved(state, thread, undefined)];
   const fraction = drawn.fraction();
   if (fraction < share.rewind) return [watchFrom(pastRevision(state, drawn))];
   if (fraction < share.rewind + share.overwrite)
-    return [{ f: 'write', key: drawn.pick(hotKeys), value: count }];
+    return [{ f: 'write', key: drawn.pick(keys), value: count }];
   if (fraction >= share.rewind + share.overwrite + share.createOrDelete)
-    return [{ f: 'read', key: drawn.pick(hotKeys), value: null }];
+    return [{ f: 'read', key: drawn.pick(keys), value: null }];
   return keysCreated - keysDeleted > keysAlive
     ? [{ f: 'write', key: `once${keysDeleted}`, value: null }, { keysDeleted: keysDeleted + 1 }]
     : [{ f: 'write', key: `once${keysCreated}`, value: count }, { keysCreated: keysCreated + 1 }];

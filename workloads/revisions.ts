@@ -51,6 +51,8 @@ export const revisions = {
   description: 'a store that numbers its writes: reads, deletes and watches agree with that order',
   options: {},
   calls,
+  loadCalls: ['write', 'read', 'watch', 'read-progress'],
+  variesKeys: true,
 
   generator: revisionOperations,
   recovery: watch.recovery,

@@ -8,9 +8,9 @@
  * the system moves them. Does not detect staleness that no client can notice.
  */
 import type { Workload } from '../src/core/seams/workload.ts';
-import { recoveryAttempts, keysInTurn, readEveryKey, readOf, overwriteOf } from './objects.ts';
+import { recoveryAttempts, readEveryKey, readOf, overwriteOf } from './objects.ts';
 import { registerCalls, type RegisterCalls } from './register-calls.ts';
-import { registerClient, registerOperations, registerTrial } from './register-operations.ts';
+import { registerClient, registerLoad, registerTrial } from './register-operations.ts';
 
 export const session = {
   name: 'session',
@@ -23,8 +23,10 @@ export const session = {
   calls: registerCalls,
   // The checks stay valid if any of the writes are left out.
   mayOmitWrites: true,
+  loadCalls: ['write', 'read', 'compare-and-set'],
+  variesKeys: true,
 
-  generator: (context) => keysInTurn(context.random, registerOperations(context)),
+  generator: registerLoad,
 
   // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random, concurrency }, thread) =>

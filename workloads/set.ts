@@ -61,6 +61,7 @@ export const set = {
   poolsSessions: true,
   // The checks stay valid if any of the writes are left out.
   mayOmitWrites: true,
+  loadCalls: ['add', 'read'],
 
   // `readersApart` gives the reads to one half of the clients and the adds to the other.
   generator: ({ random }) =>

@@ -29,6 +29,11 @@ const zookeeper = defineSystem({
   options: {
     'snap-count': 'the most transactions between two snapshots [200]',
   },
+  // A search draws these: values of an option above, and a setting that dsp passes on itself.
+  varied: {
+    'snap-count': ['20'],
+    'max-batch-size': { values: ['1'], pass: 'JAVA_TOOL_OPTIONS+=-Dzookeeper.maxBatchSize={}' },
+  },
   stockClient: 'zookeeper',
   promises: { durability: 'power-loss', failover: true },
 });

@@ -38,6 +38,7 @@ export const pointFields = (names: NameTypes): FaultVariant => ({
   ...nodeAimFields(names),
   seed: z.string().optional().describe('without `at`, chooses among the least tried'),
   during: z.enum(['start', 'stop']).optional().describe('starts or stops the nodes to get there'),
+  waitMs: z.number().min(0).optional().describe('the time to get there, by default 5 s'),
   actionMs: z.number().min(0).optional().describe('extra time to get there'),
 });
 

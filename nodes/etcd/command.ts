@@ -22,7 +22,10 @@ export const etcdProgram = {
   environment: (node): Record<string, string> =>
     node.runtime === 'process'
       ? {}
-      : { ETCD_EXPERIMENTAL_SNAPSHOT_CATCHUP_ENTRIES: String(catchUpEntriesOf(node)) },
+      : {
+          ETCD_EXPERIMENTAL_SNAPSHOT_CATCHUP_ENTRIES: String(catchUpEntriesOf(node)),
+          ETCD_EXPERIMENTAL_COMPACTION_BATCH_LIMIT: String(compactionBatchOf(node)),
+        },
 
   temporaryFiles: (node) => ({
     [settingsFile]: JSON.stringify({
@@ -34,6 +37,8 @@ export const etcdProgram = {
       SnapshotCatchUpEntries: catchUpEntriesOf(node),
       'experimental-snapshot-catch-up-entries': catchUpEntriesOf(node),
       'Snapshot-Catchup-Entries': catchUpEntriesOf(node),
+      'experimental-compaction-batch-limit': compactionBatchOf(node),
+      'Compaction-Batch-Limit': compactionBatchOf(node),
     }),
   }),
 } satisfies Partial<Role>;
@@ -42,6 +47,9 @@ export const etcdProgram = {
 const catchUpEntriesOf = ({ options }: RoleNode): number =>
   Math.ceil(readOptions(options).snapshotCount / 2);
 
+const compactionBatchOf = ({ options }: RoleNode): number =>
+  readOptions(options).compactionBatchLimit;
+
 /**
  * On a disk that was used before, etcd uses the members stored there and ignores the initial
  * cluster. So `existing` matters only to a member that was replaced, or that crashed in its first
@@ -49,7 +57,7 @@ const catchUpEntriesOf = ({ options }: RoleNode): number =>
  */
 function settingsOf(node: RoleNode): Readonly<Record<string, string | number>> {
   const { id, listenHost, members, dataFolder, options, isRestart } = node;
-  const { heartbeatMs, electionTimeoutMs, snapshotCount } = readOptions(options);
+  const { heartbeatMs, electionTimeoutMs, snapshotCount, backendBatchLimit } = readOptions(options);
   const peerUrl = (host: string) => `http://${host}:${peerPort}`;
   const clientUrl = (host: string) => `http://${host}:${clientPort}`;
   return {
@@ -64,5 +72,6 @@ function settingsOf(node: RoleNode): Readonly<Record<string, string | number>> {
     'heartbeat-interval': heartbeatMs,
     'election-timeout': electionTimeoutMs,
     'snapshot-count': snapshotCount,
+    'backend-batch-limit': backendBatchLimit,
   };
 }

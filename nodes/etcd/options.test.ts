@@ -7,6 +7,8 @@ describe('options of etcd', () => {
       heartbeatMs: 50,
       electionTimeoutMs: 600,
       snapshotCount: 100,
+      compactionBatchLimit: 1000,
+      backendBatchLimit: 10_000,
       serializableReads: false,
     });
     expect(optionsHelp['heartbeat-interval']).toContain('(default 50)');
@@ -18,6 +20,7 @@ describe('options of etcd', () => {
     const given = {
       'heartbeat-interval': '100',
       'election-timeout': '500',
+      'compaction-batch-limit': '1',
       'serializable-reads': 'true',
       'partition.shape': 'halves',
     };
@@ -25,6 +28,8 @@ describe('options of etcd', () => {
       heartbeatMs: 100,
       electionTimeoutMs: 500,
       snapshotCount: 100,
+      compactionBatchLimit: 1,
+      backendBatchLimit: 10_000,
       serializableReads: true,
     });
   });

@@ -26,6 +26,16 @@ const numbers = wholeNumberOptions({
       'entries from one snapshot to the next; a follower that lags by more needs a snapshot',
     samples: [20, 10_000],
   },
+  'compaction-batch-limit': {
+    default: 1000,
+    description: 'revisions that a compaction removes in one transaction',
+    samples: [10],
+  },
+  'backend-batch-limit': {
+    default: 10_000,
+    description: 'changes after which the database commits',
+    samples: [1],
+  },
 });
 
 const booleans = ['true', 'false'];
@@ -34,6 +44,8 @@ export interface EtcdOptions {
   readonly heartbeatMs: number;
   readonly electionTimeoutMs: number;
   readonly snapshotCount: number;
+  readonly compactionBatchLimit: number;
+  readonly backendBatchLimit: number;
   /** Whether the node that receives a read serves it from its own state. */
   readonly serializableReads: boolean;
 }
@@ -60,6 +72,8 @@ export function readOptions(given: Readonly<Record<string, string>>): EtcdOption
     'heartbeat-interval': heartbeatMs,
     'election-timeout': electionTimeoutMs,
     'snapshot-count': snapshotCount,
+    'compaction-batch-limit': compactionBatchLimit,
+    'backend-batch-limit': backendBatchLimit,
   } = numbers.read(given);
   if (electionTimeoutMs < beatsPerTimeoutMin * heartbeatMs)
     throw usageError(
@@ -76,6 +90,8 @@ export function readOptions(given: Readonly<Record<string, string>>): EtcdOption
     heartbeatMs,
     electionTimeoutMs,
     snapshotCount,
+    compactionBatchLimit,
+    backendBatchLimit,
     serializableReads: serializable === 'true',
   };
 }

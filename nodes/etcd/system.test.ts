@@ -28,7 +28,7 @@ describe('the command of a node', () => {
         ' --listen-client-urls http://127.9.0.2:2379 --advertise-client-urls http://n2:2379' +
         ' --initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380' +
         ' --initial-cluster-state new --heartbeat-interval 50 --election-timeout 600' +
-        ' --snapshot-count 100',
+        ' --snapshot-count 100 --backend-batch-limit 10000',
     );
   });
 

@@ -59,6 +59,11 @@ export const etcd: System<EtcdSession> = {
   logs: 'etcd-raft',
   options: optionsHelp,
   samples: optionSamples,
+  varied: {
+    ...Object.fromEntries(catalogue.etcd.varied!.map(({ name, values }) => [name, values])),
+    // The heartbeat here is twice as fast as etcd's own.
+    'election-timeout': ['250'],
+  },
   checkOptions: readOptions,
   // 3.4 words some lines differently from later versions.
   events: {

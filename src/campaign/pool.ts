@@ -1,7 +1,6 @@
 /** A pool of workers, each of which takes the next piece of work as soon as it is free. */
-import type { Worker } from './workers/worker.ts';
 
-export interface PoolOptions {
+export interface PoolOptions<Worker = AsyncDisposable> {
   readonly workers: number;
   /** Opens one worker; see `openWorker`. */
   readonly open: () => Worker;
@@ -16,10 +15,10 @@ export interface PoolOptions {
  * Rejects when `perform` rejects, after the other workers have finished. All workers are closed in
  * any case.
  */
-export async function workThrough<Work>(
+export async function workThrough<Work, Worker extends AsyncDisposable>(
   work: Iterable<Work>,
   perform: (work: Work, worker: Worker) => Promise<void>,
-  options: PoolOptions,
+  options: PoolOptions<Worker>,
 ): Promise<void> {
   // The workers share one iterator, so that each piece of work is done once.
   const iterator = work[Symbol.iterator]();

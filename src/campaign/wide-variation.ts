@@ -147,7 +147,7 @@ function missesDisks({ workload, nemeses }: ResolvedPlan): boolean {
 /** Describes the plan's workload for `variedPlan`, with the options that may be drawn with it. */
 function drawnWorkload(plan: Plan, definitions: Definitions): DrawnWorkload {
   const resolved = resolvePlan(plan, definitions);
-  const { valueBytesMax } = resolved.system;
+  const valueBytesMax = resolved.system.valueBytesMax ?? resolved.system.paddedBytesMax;
   // The load options to try: large values of up to 128 KiB, and phases without writes.
   const values = {
     ...(valueBytesMax && { [valueBytes]: [String(Math.min(valueBytesMax, 2 ** 17))] }),

@@ -1,11 +1,12 @@
 /** Executes one run for the command line, with a progress view and signal handling. */
 import type { FailureKind } from '../campaign/fingerprint.ts';
 import type { FailurePolicy } from '../campaign/policy.ts';
+import type { Concurrency } from '../campaign/shards/shard-source.ts';
 import { violationOptions } from '../campaign/violation-options.ts';
 import type { Plan } from '../core/model/plan.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
 import { runPlan, type RunResult } from '../run/run.ts';
-import { listenForInterruption } from './interruption.ts';
+import { type Interruption, listenForInterruption } from './interruption.ts';
 import { printMessage } from './output.ts';
 import { RunProgress } from './progress/run-progress.ts';
 import { stopwatch } from './progress/snapshot.ts';
@@ -25,6 +26,8 @@ export interface OneRunOptions {
   readonly quiet: boolean;
   readonly verbose: boolean;
   readonly checkDeterminism: boolean;
+  /** Aborts to end the run as a first signal would. */
+  readonly deadline?: AbortSignal;
 }
 
 export interface OneRun {
@@ -34,6 +37,8 @@ export interface OneRun {
   readonly stoppedBy?: FailureKind | undefined;
   /** The exit status of an error that the verdict does not have, such as a crashed job. */
   readonly errorStatus?: number;
+  /** Present if the host's load has decided how many clusters ran at once. */
+  readonly concurrency?: Concurrency | undefined;
   /** 130 or 143 when a signal ended it. */
   readonly interruptedBy: number | undefined;
 }
@@ -69,7 +74,7 @@ export async function runWithProgress(plan: Plan, options: OneRunOptions): Promi
       onWarning: (line) => view.note(line),
       onSecretKept: (line) => void warnings.push(`warning: ${line}`),
       onFolder: (folder) => options.verbose && view.note(folder),
-      signal: interruption.graceful,
+      signal: endSignalOf(interruption, options),
       stopNow: interruption.now,
     });
     return { result, stoppedBy, interruptedBy: interruption.status };
@@ -78,6 +83,9 @@ export async function runWithProgress(plan: Plan, options: OneRunOptions): Promi
     return { result: undefined, interruptedBy: interruption.status };
   }
 }
+
+export const endSignalOf = ({ graceful }: Interruption, { deadline }: OneRunOptions): AbortSignal =>
+  deadline ? AbortSignal.any([graceful, deadline]) : graceful;
 
 export const firstSignalMessage =
   'interrupted: healing, then judging what there is; once more to stop at once';

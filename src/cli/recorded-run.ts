@@ -2,10 +2,13 @@
  * Loads a run that is to be repeated: its folder, its plan, and the definitions that the plan
  * needs.
  */
+import type { Finding } from '../core/findings/verdict.ts';
 import type { Plan } from '../core/model/plan.ts';
+import { searchPartOf } from '../core/model/search.ts';
 import { type Definitions, definitionsFor } from '../run/plan/definitions.ts';
 import { isOldSweep, oldSweepNote, replayablePlan } from '../run/plan/old-sweep.ts';
 import { checkPlan } from '../run/plan/plan.ts';
+import { clusterFolder, readOwnPlan } from '../store/clusters.ts';
 import { readPlan, readVerdict } from '../store/read-run.ts';
 import { hasVerdict } from '../store/run-folder.ts';
 import { generatedScenarioIn } from '../store/generated-scenario.ts';
@@ -41,4 +44,19 @@ export async function recordedRun(
   const definitions = await definitionsFor(plan, process.cwd());
   checkPlan(plan, definitions);
   return { folder, plan, isConverted, definitions };
+}
+
+/**
+ * A search finds its violations in runs with their own settings. Resolves to the run that has this
+ * one, or else to `whole`.
+ */
+export async function runOfFinding(
+  whole: RecordedRun,
+  choose: (findings: readonly Finding[]) => Finding | undefined,
+  flags: ParsedFlags,
+): Promise<RecordedRun> {
+  const verdict = hasVerdict(whole.folder) ? readVerdict(whole.folder) : undefined;
+  if (verdict?.search === undefined || verdict.verdict !== 'invalid') return whole;
+  const folder = clusterFolder(whole.folder, choose(verdict.findings)?.cluster);
+  return searchPartOf(readOwnPlan(folder)) ? recordedRun(folder, whole.folder, flags) : whole;
 }

@@ -18,6 +18,7 @@ type Execute = typeof runWithProgress;
 export function retryingUnknown(execute: Execute = runWithProgress): Execute {
   return async (plan, options) => {
     const first = await execute(plan, options);
+    if (options.deadline?.aborted) return first;
     if (first.result === undefined || !failsOnlyAsUnknown(plan, first, options.policy))
       return first;
     const { folder, verdict } = first.result;

@@ -30,6 +30,7 @@ import { reportPatterns } from './patterns.ts';
 import { timelineEvents } from './timeline-events.ts';
 import { repeatsExactly, shrinkCommandOf } from './text/command-labels.ts';
 import { present } from '../core/data/present.ts';
+import { searchViewOf } from './search-view.ts';
 import { triesText } from './wording/tries-text.ts';
 
 export function makeReport(run: RunOnDisk): Report {
@@ -72,6 +73,7 @@ export function makeReport(run: RunOnDisk): Report {
     shrink: textOfMaybe(shrinkCommandOf(run)),
     repeatsExactly: repeatsExactly(plan),
     ...present({ briefs: run.briefs, clusters: run.clusters, tries: triesText(verdict) }),
+    ...(verdict.search && { search: searchViewOf(verdict.search) }),
     counts: verdict.counts,
     ...coverageFields(verdict),
     recoveryBoundSeconds: plan.recoveryBoundSeconds,

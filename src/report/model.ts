@@ -50,6 +50,7 @@ export interface Report {
   readonly sweepPoints?: PointCounts;
   /** For a sweep with `--tries`: how often it tried, and what that shows. */
   readonly tries?: string;
+  readonly search?: SearchView;
   readonly promises?: readonly PromiseResult[];
   /** Only for a run of `dsp explore`. */
   readonly exploration?: ShownExploration | undefined;
@@ -280,4 +281,15 @@ export interface ReportFile {
   /** Relative to the report, with `/`. */
   readonly path: string;
   readonly bytes: number;
+}
+
+/** The result of a sweep with `--budget-seconds`, in words. */
+export interface SearchView {
+  readonly coverage: string;
+  readonly findings: readonly {
+    readonly summary: string;
+    readonly needs: string;
+    readonly command?: string;
+  }[];
+  readonly problems: readonly string[];
 }

@@ -1,4 +1,5 @@
 /** Executes a plan on a cluster, and appends the history to the run's folder as it happens. */
+import { searchPartOf } from '../core/model/search.ts';
 import { join } from 'node:path';
 import { harnessError } from '../core/errors.ts';
 import { phaseProcess } from '../core/history/entry.ts';
@@ -111,8 +112,8 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
       progress.follow(interpreter, controlsCluster ? undefined : cluster);
       sharedHost?.start(cluster);
     },
-    // A simulated run must depend only on its plan.
-    endSteps: runtime.isVirtual ? undefined : options.endSteps,
+    // A simulated run must depend only on its plan, but the steps of a search end with its time.
+    endSteps: runtime.isVirtual && searchPartOf(plan) !== 'steps' ? undefined : options.endSteps,
     job: options.job,
     deadline,
     signal: deadline ? AbortSignal.any([options.signal, deadline.signal]) : options.signal,

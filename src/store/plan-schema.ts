@@ -86,6 +86,7 @@ const plan = object({
     isFurther: z.literal(true, 'true').exactOptional(),
     dividesWorkloads: z.literal(true, 'true').exactOptional(),
     branchOf: text.exactOptional(),
+    search: z.enum(['steps', 'draw'], 'steps or draw').exactOptional(),
   }).exactOptional(),
   promises: runPromisesSchema.exactOptional(),
   explore: explore.exactOptional(),

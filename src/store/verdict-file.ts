@@ -8,6 +8,7 @@ import type { StepResult } from '../core/findings/sweep-table.ts';
 import type { CheckResult, Finding } from '../core/findings/verdict.ts';
 import type { Goal } from '../core/model/assertions.ts';
 import type { Coverage, TrafficCoverage, UntestedSubject } from '../core/model/explore.ts';
+import type { SearchResult } from '../core/model/search.ts';
 import type { ShardResult } from '../core/model/shard.ts';
 import type { Handover } from '../core/model/sweep-handover.ts';
 import type { SweepTries } from '../core/model/sweep-tries.ts';
@@ -58,6 +59,8 @@ export interface VerdictFile {
   readonly clusters?: readonly ClusterSummary[];
   /** Only for a sweep with `--tries`. */
   readonly tries?: SweepTries;
+  /** Only for a sweep with `--budget-seconds`. */
+  readonly search?: SearchResult;
   /** The coverage of `dsp explore`; absent for other runs. */
   readonly exploration?: ExplorationSummary;
   /** The nodes' assertions that should hold at least once in a campaign; absent for none. */

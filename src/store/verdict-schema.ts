@@ -10,6 +10,7 @@ import { omissionCauses, sweepDepths } from '../core/model/sweep.ts';
 import { handoverSchema } from './handover-schema.ts';
 import { promiseResultsSchema } from './promises-schema.ts';
 import { amount, count, flag, object, oneOf, stringList, text } from './read-json.ts';
+import { searchSchema } from './search-schema.ts';
 import type { VerdictFile } from './verdict-file.ts';
 
 /** Reads names of earlier versions as current ones, so that old runs compare with new ones. */
@@ -305,6 +306,7 @@ export const verdictSchema: z.ZodType<VerdictFile> = object({
   build: stringList.exactOptional(),
   sweepPoints: pointCounts.exactOptional(),
   tries: sweepTries.exactOptional(),
+  search: searchSchema.exactOptional(),
   shard: shardResult.exactOptional(),
   sweepFacts: sweepFacts.exactOptional(),
   clusters: z.array(object(verdictFields), 'a list of clusters').exactOptional(),

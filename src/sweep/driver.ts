@@ -23,6 +23,7 @@ import { nsPerMs, nsPerSecond } from '../core/time.ts';
 const pollNs = 10 * nsPerMs;
 /** The load makes up for a delay of at most this length, so that no outage ends in a burst. */
 const latenessNsMax = 100 * nsPerMs;
+const skippedMax = 50;
 
 /** An operation that a step or an audit asks for. */
 export interface DriverRequest {
@@ -50,6 +51,7 @@ export class SweepDriver implements Generator {
   #openOperations = 0;
   /** Present during `play`. */
   #endPlay: (() => void) | undefined;
+  #shareOf: ((call: string) => number) | undefined;
 
   constructor(operations: Generator, random: Random, replace: Replace) {
     this.#load = onClients(operations);
@@ -75,6 +77,12 @@ export class SweepDriver implements Generator {
         resolve();
       };
     });
+  }
+
+  /** Until it is disposed, the load keeps only this share of each call, at the same total rate. */
+  thinOut(shareOf: (call: string) => number): Disposable {
+    this.#shareOf = shareOf;
+    return { [Symbol.dispose]: () => void (this.#shareOf = undefined) };
   }
 
   begin(): void {
@@ -112,7 +120,7 @@ export class SweepDriver implements Generator {
     return this;
   }
 
-  #stepLoad(context: GeneratorContext): Step {
+  #stepLoad(context: GeneratorContext, skipped = 0): Step {
     const { timeNs } = context;
     const pollAt = (untilNs?: number): Step =>
       pending(this, earliest(timeNs, untilNs, timeNs + pollNs));
@@ -128,6 +136,12 @@ export class SweepDriver implements Generator {
     if (isPaced && timeNs < this.#dueNs && step.operation.atOnce !== true)
       return pollAt(this.#dueNs);
     this.#load = step.next;
+    const share = this.#shareOf?.(step.operation.f) ?? 1;
+    if (share < 1 && !this.#random.chance(share)) {
+      // The first free thread may be one that makes only this call.
+      const free = [...context.free.slice(1), ...context.free.slice(0, 1)];
+      return skipped < skippedMax ? this.#stepLoad({ ...context, free }, skipped + 1) : pollAt();
+    }
     if (isPaced)
       this.#dueNs = Math.max(this.#dueNs, timeNs - latenessNsMax) + this.#drawIntervalNs();
     const operation = this.#replace(step.operation);

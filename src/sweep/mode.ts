@@ -2,6 +2,7 @@
 import type { Mode } from '../run/modes/mode.ts';
 import { randomMode } from '../run/modes/random.ts';
 import { sweepEntry, validateSweep } from '../run/plan/sweep-settings.ts';
+import { validateMix } from '../run/plan/validate-mix.ts';
 import { validateShard } from '../run/shards/refusals.ts';
 import { leftoversCheck, withSweep } from '../run/verdict/sweep-check.ts';
 import { listSteps } from './planner/listing.ts';
@@ -13,6 +14,7 @@ export const sweepPlanning = (catalogue: Catalogue): Omit<Mode['planning'], 'che
   validate(plan, resolved) {
     validateSweep(plan);
     validateShard(plan, resolved);
+    validateMix(plan, resolved);
     validateSteps(catalogue, assumedSystem(plan, resolved));
   },
   listSteps: (plan, resolved) => listSteps(catalogue, assumedSystem(plan, resolved)),

@@ -116,7 +116,11 @@ export class SweepRunner {
       ...(this.#state.turn?.earlier.done ?? []),
       ...inherited.map(({ name }) => name.id),
     ]);
-    const due = (share?.stepsToRun(steps) ?? steps).filter(({ name }) => !covered.has(name.id));
+    // Steps that other runs have passed have taught this one nothing.
+    const mustLearn = resolved.sweep!.continued?.clusters === 0;
+    const due = (share?.stepsToRun(steps) ?? steps).filter(
+      ({ name, measures, source }) => !covered.has(name.id) || (mustLearn && (measures ?? source)),
+    );
     this.#left = [...due, ...inherited];
     this.#rounds = new Rounds(due, roundsOf(plan), this.#state);
     this.#outlook = new Outlook(catalogue, system, { planned: steps, own: this.#left }, share);

@@ -18,7 +18,8 @@ export async function executeShard(
   { folder, runSecondsMax: secondsMax, signal, onNote }: ExecuteRunOptions,
 ): Promise<CampaignRow | undefined> {
   const outFolder = join(folder, campaignFiles.runs);
-  const task: Task = { mode: 'run', plan: run.plan, shard, outFolder, secondsMax };
+  // The runs of a search have different seeds.
+  const task: Task = { mode: 'run', plan: run.cell.plan, shard, outFolder, secondsMax };
   let collision: string | undefined;
   const onEvent = (event: ShardEvent): void => {
     if ('line' in event) onNote(`${run.cell.name}: ${event.line}`);

@@ -5,6 +5,7 @@
 import { join } from 'node:path';
 import { DspError, environmentError, usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { searchPartOf } from '../../core/model/search.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { versions } from '../../run/versions.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
@@ -66,14 +67,18 @@ export async function queuedShards(
   refused.signal.throwIfAborted();
   const kept = resources.move();
   const folders = plans.flatMap((plan) => judged.get(plan) ?? []);
-  return { folders, errors, [Symbol.dispose]: () => kept.dispose() };
+  const folderOf = (plan: Plan): string | undefined => judged.get(plan);
+  return { folders, folderOf, errors, [Symbol.dispose]: () => kept.dispose() };
 }
 
 const campaignOf = (plans: readonly Plan[]): CampaignSpec => ({
   format: 'dsp-campaign',
   version: 1,
   dsp: versions().dsp,
-  cells: plans.map((plan) => ({ name: shardLabel(plan), plan })),
+  cells: plans.map((plan, index) => ({
+    name: searchPartOf(plan) ? `run ${index + 1} of the search` : shardLabel(plan),
+    plan,
+  })),
   seeds: { first: plans[0]!.seed, count: 1 },
   keep: 'all',
   runSecondsMax: shardSecondsMax,

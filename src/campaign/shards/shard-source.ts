@@ -24,6 +24,8 @@ export interface ShardWork {
 export interface ShardFolders extends Disposable {
   /** Those of the shards that were judged, in the order of the plans. */
   readonly folders: readonly string[];
+  /** Present if the source may lose some of them. */
+  readonly folderOf?: (plan: Plan) => string | undefined;
   /** Errors that no folder records. They fail the command under any `--fail-on`. */
   readonly errors: readonly DspError[];
   /** Present if the host's load has decided it. */

@@ -39,10 +39,11 @@ export class Replay extends DspCommand {
     const { args, flags } = await this.parse(Replay);
     const times = positiveNumber('--times', flags.times ?? '1', { whole: true });
     const out = await resultsFolder(flags);
-    const { recordedRun } = await import('../recorded-run.ts');
+    const { recordedRun, runOfFinding } = await import('../recorded-run.ts');
     const { replayRecordedRun: replay } = await import('../replaying.ts');
     const { search, json, details, quiet, verbose } = flags;
-    const recorded = await recordedRun(args.run ?? runDefault, out, flags);
+    const whole = await recordedRun(args.run ?? runDefault, out, flags);
+    const recorded = await runOfFinding(whole, ([leading]) => leading, flags);
     return replay(recorded, { times, out, search, json, details, quiet, verbose });
   }
 }

@@ -1,5 +1,6 @@
 /** `dsp shrink`: finds a smaller run that fails like a recorded one. */
 import { Flags } from '@oclif/core';
+import type { Finding } from '../../core/findings/verdict.ts';
 import { DspCommand } from '../command.ts';
 import { detailsFlag } from '../details-flag.ts';
 import { positiveNumber } from '../numbers.ts';
@@ -57,14 +58,22 @@ export class Shrink extends DspCommand {
     const jobs =
       flags.jobs === undefined ? undefined : positiveNumber('--jobs', flags.jobs, { whole: true });
     const out = await resultsFolder(flags);
-    const { recordedRun } = await import('../recorded-run.ts');
+    const { recordedRun, runOfFinding } = await import('../recorded-run.ts');
     const { shrinkRecorded } = await import('../shrinking.ts');
     const { json, details, quiet, finding } = flags;
-    const recorded = await recordedRun(args.run ?? runDefault, out, flags);
+    const { chooseFinding } = await import('../../campaign/shrink/choose-finding.ts');
+    const whole = await recordedRun(args.run ?? runDefault, out, flags);
+    let chosen: Finding | undefined;
+    const recorded = await runOfFinding(
+      whole,
+      (findings) => (chosen = chooseFinding(findings, finding ?? '1')),
+      flags,
+    );
     return shrinkRecorded(recorded, {
       budgetSeconds,
       trials,
-      finding,
+      // Its number is another in the run that has it.
+      finding: recorded === whole ? finding : chosen!.title || chosen!.type,
       jobs,
       out,
       json,

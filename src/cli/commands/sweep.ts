@@ -17,7 +17,7 @@ const ownSummaries = {
   'operation-timeout-ms': 'how long a client waits for a response [automatic]',
 };
 
-const { only, skip, tries, depth, ...otherFlags } = Test.flags;
+const { only, skip, tries, depth, 'budget-seconds': budget, ...otherFlags } = Test.flags;
 const sharedFlags = Object.fromEntries(
   Object.entries(otherFlags).filter(([name]) => !randomFaultFlags.has(name)),
 ) as typeof otherFlags;
@@ -32,6 +32,7 @@ export class Sweep extends DspCommand {
     'dsp sweep',
     'dsp sweep --list',
     'dsp sweep --depth first',
+    'dsp sweep --budget-seconds 3600',
     'dsp sweep --only kill:leader,partition:halves',
     'dsp sweep --only kill:leader --tries 100',
     'dsp sweep --skip power-loss --keep-going',
@@ -47,6 +48,7 @@ export class Sweep extends DspCommand {
       exclusive: ['dry-run', 'json'],
     }),
     depth,
+    'budget-seconds': budget,
     ...sharedFlags,
     ...Object.fromEntries(
       Object.entries(ownSummaries).map(([name, summary]) => [

@@ -18,6 +18,7 @@ import { print, printJson, printMessage } from '../output.ts';
 import { patternFlag } from '../pattern-flag.ts';
 import type { RunAllOptions } from '../run-all.ts';
 import { scenarioFlag, withScenarioFlag } from '../scenario-flag.ts';
+import { budgetFlag, budgetOf } from '../search/flags.ts';
 import { settingFlags, typedSettings } from '../setting-flags.ts';
 import { parallelFlags } from '../shards/flags.ts';
 import { stepFlags, stepOptions } from '../step-flags.ts';
@@ -69,6 +70,7 @@ export class Test extends DspCommand {
       summary:
         'how far a sweep goes: first (one step of each family), reduced (every step, with the likeliest disk and log points) or all [reduced]',
     })(),
+    'budget-seconds': budgetFlag,
     'keep-going': Flags.boolean({
       summary: 'continue a sweep after a violation, on a fresh cluster if need be',
     }),
@@ -107,6 +109,7 @@ export async function runTest(typed: TestFlags): Promise<number> {
   const { flags, hasAllWorkloads } = await splitAllWorkloads(withScenarioFlag(typed));
   const { policyOf } = await import('../policy.ts');
   const policy = policyOf(flags);
+  const budgetSeconds = budgetOf(flags);
   const resolved = await resolveWithFile({
     flags: typedSettings(flags),
     environment: process.env,
@@ -122,7 +125,9 @@ export async function runTest(typed: TestFlags): Promise<number> {
   );
   const selection = withAddedPattern(resolved, flags, definitions);
   const config = withSelection(resolved, selection.flags, definitions);
-  const option = await optionsOf(flags, config, definitions);
+  const chosenOptions = await optionsOf(flags, config, definitions);
+  const search = budgetSeconds === undefined ? undefined : await import('../search/set-up.ts');
+  const option = search?.firstRoundOptions(chosenOptions, config) ?? chosenOptions;
   const demoWarning = demoWarningOf(resolved, flags);
   const given = { ...selection.resolved.given, ...(demoWarning && { demoWarning }) };
   const unlessAll = typedSettings(flags).workload === undefined ? 'needed' : 'one';
@@ -133,9 +138,10 @@ export async function runTest(typed: TestFlags): Promise<number> {
     pattern: selection.flags['pattern'] as string | undefined,
     hasAllWorkloads,
   });
-  const plans = cells
+  const planned = cells
     ? withSeeds(cells, config)
     : plansOf({ ...config, option }, definitions, given, workloads);
+  const plans = search?.withoutTimeLimit(planned.first, config) ?? planned;
   const { defaultDivisionOf, divisionOf, stepLinesOf } = await import('../shards/division.ts');
   const settings = { ...config, definitions };
   const division = divisionOf(flags, plans.first, settings);
@@ -167,6 +173,8 @@ export async function runTest(typed: TestFlags): Promise<number> {
   const execute: RunAllOptions['execute'] =
     jobs && ((plan, options) => runShards(plan, options, jobs));
   const { retryingUnknown } = await import('../retry-unknown.ts');
+  const retrying = flags['retry-unknown'] ? retryingUnknown(execute) : execute;
+  const sources = { flags, given, options: chosenOptions, division: jobs };
   return runAll(plans, {
     ...settings,
     repeat: plans.repeat,
@@ -177,7 +185,7 @@ export async function runTest(typed: TestFlags): Promise<number> {
     checkDeterminism,
     policy,
     ...(cells && { cells }),
-    execute: flags['retry-unknown'] ? retryingUnknown(execute) : execute,
+    execute: search?.executeSearch(budgetSeconds!, sources, retrying) ?? retrying,
   });
 }
 
@@ -206,6 +214,11 @@ async function optionsOf(
 
 function refuseFlagsOfSweeps(flags: TestFlags): void {
   if (flags.depth) throw usageError('--depth: only a sweep has a depth', 'dsp sweep');
+  if (flags['budget-seconds'] !== undefined)
+    throw usageError(
+      '--budget-seconds: only a sweep can search',
+      'dsp sweep --budget-seconds 3600',
+    );
   if (flags['keep-going'])
     throw usageError('--keep-going: only a sweep has steps to continue with', 'dsp sweep');
   if (flags.tries !== undefined)

@@ -51,7 +51,11 @@ export function divisionOf(
   return division;
 }
 
-/** For a run that no flag divides. `DSP_JOBS_MAX` limits the number of jobs. */
+/** The most jobs that dsp may start unasked. */
+export const jobsLimit = (): number =>
+  wholeNumberFlag('DSP_JOBS_MAX', process.env['DSP_JOBS_MAX'] || String(partsMax), 1, partsMax, 1);
+
+/** For a run that no flag divides. */
 export function defaultDivisionOf(
   flags: ParsedFlags,
   plan: Plan,
@@ -59,13 +63,7 @@ export function defaultDivisionOf(
 ): Division | undefined {
   // The kept disks of further clusters would not be where scripts look for them.
   if (modeNameOf(plan) !== 'sweep' || flags['jobs'] !== undefined || options.keep) return undefined;
-  const limit = wholeNumberFlag(
-    'DSP_JOBS_MAX',
-    process.env['DSP_JOBS_MAX'] || String(partsMax),
-    1,
-    partsMax,
-    1,
-  );
+  const limit = jobsLimit();
   const { definitions } = options;
   const resolved = resolvePlan(plan, definitions);
   if (limit === 1 || !isWholeClusterSweep(plan, resolved)) return undefined;

@@ -14,6 +14,7 @@ import { copyScenario } from '../../run/recording/scenario-copy.ts';
 import { readVerdict } from '../../store/read-run.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
 import {
+  endSignalOf,
   firstSignalMessage,
   type OneRun,
   type OneRunOptions,
@@ -59,10 +60,11 @@ async function runDivided(plan: Plan, options: OneRunOptions, division: Division
   using shards = ended.shards;
   const { folders, errors, concurrency } = shards;
   const interruptedBy = interruption.status;
-  if (interruption.now.aborted || (folders.length === 0 && interruptedBy !== undefined))
+  const isCutShort = interruptedBy !== undefined || options.deadline?.aborted === true;
+  if (interruption.now.aborted || (folders.length === 0 && isCutShort))
     return { result: undefined, interruptedBy };
   const wasAlone = concurrency?.mostAtOnce === 1;
-  if (concurrency && !wasAlone && interruptedBy === undefined) discardIfUnstarted(folders);
+  if (concurrency && !wasAlone && !isCutShort) discardIfUnstarted(folders);
   if (folders.length === 0) throw errors[0] ?? environmentError('no shard has a result');
   const isKnown = policy && isKnownUnder(policy);
   const result = mergeRuns(folders, outFolder, isKnown, plan, concurrency?.jobs);
@@ -77,7 +79,7 @@ async function runDivided(plan: Plan, options: OneRunOptions, division: Division
       'note: if this error occurs only with --jobs, the clusters may share a port or a file',
     );
   const errorStatus = worstStatus(errors.map(({ exitStatus }) => exitStatus));
-  return { result, stoppedBy, interruptedBy, errorStatus };
+  return { result, stoppedBy, interruptedBy, errorStatus, concurrency };
 }
 
 /** A cluster may have failed to start only because another held its lock file. */
@@ -142,7 +144,7 @@ async function runWithView(
       view.list(`${shardLabel(shard)}: ${outcome}`);
     },
     onNote: (line) => view.note(line),
-    signal: interruption.graceful,
+    signal: endSignalOf(interruption, options),
     stopNow: interruption.now,
   });
   return { shards, stoppedBy, interruption };

@@ -20,6 +20,16 @@ import type { CalmDefinition } from './calm.ts';
 import type { RoleDefinition } from './define-role.ts';
 import type { Awaitable, Ports, ServerDefinition } from './define-server.ts';
 
+/** A setting that is left as it is, unless a run draws it or `--option NAME=VALUE` sets it. */
+export interface VariedSetting {
+  readonly values: readonly string[];
+  /**
+   * How the nodes that serve clients get a value, for which `{}` stands: as further arguments
+   * (`'--batch {}'`), in a variable (`'BATCH={}'`), or added to one (`'JAVA_OPTS+=-Dbatch={}'`).
+   */
+  readonly pass: string;
+}
+
 /**
  * An unmodified server. Requires an image, a command, or both: without a command it runs in
  * containers only. `Option` is the union of its options' names, `Port` that of the names in
@@ -42,8 +52,11 @@ export interface SystemDefinition<
    * are valid.
    */
   readonly options?: Readonly<Record<Option, string | OptionChoice>>;
-  /** Values of options that a campaign tries under some seeds [none]. */
-  readonly varied?: Readonly<Record<string, readonly string[]>>;
+  /**
+   * The settings that a search or a campaign draws. A list has values of one of the `options`, and
+   * an object declares an option that dsp passes to the servers itself [none].
+   */
+  readonly varied?: Readonly<Record<string, readonly string[] | VariedSetting>>;
   /** Workloads that a campaign draws from, unless `--workload` names one [none]. */
   readonly variedWorkloads?: readonly string[];
   /** `put` stores strings up to this length, so sweeps and campaigns try large values [none]. */

@@ -16,6 +16,7 @@ import type { NemesisDefinition, OneShotDefinition } from './define-nemesis.ts';
 import { checkedNemesis } from './nemesis-schema.ts';
 import { checkedSystem } from './system-schema.ts';
 import { systemFrom } from './system.ts';
+import { withVariedSettings } from './varied-settings.ts';
 import { withStockClient } from './with-stock-client.ts';
 import { checkedWorkload } from './workload-schema.ts';
 import { workloadFrom } from './workload.ts';
@@ -32,11 +33,13 @@ export const systemsIn = (
 ): Readonly<Record<string, System>> =>
   convertSection(file, 'systems', builtInNames, (configPath, name, value) => {
     const folder = dirname(file!.path);
-    return withStockClient(
-      checkedSystem(configPath, value),
+    const checked = checkedSystem(configPath, value);
+    const system = withStockClient(
+      checked,
       { folder, isSimulated: surroundings !== undefined },
       (definition) => systemFrom(configPath, name, definition, surroundings, folder),
     );
+    return withVariedSettings(system, checked.varied);
   });
 
 /**

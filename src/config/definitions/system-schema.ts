@@ -7,6 +7,7 @@
  */
 import { isIPv4 } from 'node:net';
 import { z } from 'zod';
+import { fields } from '../../core/data/fields.ts';
 import { callNames } from '../../../workloads/registry.ts';
 import { usageError } from '../../core/errors.ts';
 import { survivableDamages } from '../../core/faults/disk-damage.ts';
@@ -33,12 +34,21 @@ import { checkExternalRole } from './external-role.ts';
 import { membershipSchema } from './membership-schema.ts';
 import { checkPromises } from './promises-schema.ts';
 import { checkStockClient } from './stock-client-schema.ts';
+import { isPassForm } from './varied-settings.ts';
 
 const isPort = (value: unknown): boolean =>
   Number.isInteger(value) && Number(value) > 0 && Number(value) < 65_536;
 
 const isNodeCount = (value: unknown): boolean =>
   Number.isInteger(value) && Number(value) >= 1 && Number(value) <= 100;
+
+function isVaried(value: unknown): boolean {
+  const isList = (list: unknown): boolean =>
+    Array.isArray(list) && list.every((each) => typeof each === 'string');
+  if (Array.isArray(value)) return isList(value);
+  const { values, pass, ...others } = fields(value);
+  return isList(values) && isPassForm(pass) && Object.keys(others).length === 0;
+}
 
 /** A choice is an option with a fixed set of values. `says` is the deprecated `description`. */
 const isChoice = (value: unknown): boolean => choice.safeParse(value).success;
@@ -163,9 +173,13 @@ const systemFields = {
     )
     .optional(),
   varied: z
-    .record(z.string(), z.array(z.string()), {
-      error: "an object of lists of strings: { 'cache-size': ['0', '1000'] }",
-    })
+    .record(
+      z.string(),
+      is("a list of strings, or { values, pass: '--batch {}' or 'BATCH={}' }", isVaried),
+      {
+        error: "an object of lists of strings: { 'cache-size': ['0', '1000'] }",
+      },
+    )
     .optional(),
   variedWorkloads: is(
     'a list of names of workloads',

@@ -38,7 +38,7 @@ export function systemFrom(
   surroundings?: Surroundings,
   folder = '.',
 ): System {
-  const { varied, variedWorkloads, valueBytesMax, failpoints, promises } = definition;
+  const { variedWorkloads, valueBytesMax, failpoints, promises } = definition;
   const stallSecondsMax = promises?.stallSecondsMax ?? definition.stallSecondsMax;
   const outside = definition.outside?.map((address) => parseOutside(address)!);
   // `connect` may carry the command of a separate process that performs the clients' calls.
@@ -52,7 +52,7 @@ export function systemFrom(
     patterns: [],
     ...eventSourcesOf(definition),
     ...optionsOf(definition.options ?? {}),
-    ...present({ varied, variedWorkloads, valueBytesMax, failpoints, outside }),
+    ...present({ variedWorkloads, valueBytesMax, failpoints, outside }),
     ...present({ declared: promises }),
     ...calmFrom(promises?.calm ? { ...definition.calm, ...promises.calm } : definition.calm),
     ...rolesFrom(configPath, definition, surroundings, folder),

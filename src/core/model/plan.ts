@@ -70,6 +70,8 @@ export interface Plan {
     readonly dividesWorkloads?: true;
     /** Its history leaves that of another cluster at a crash image, which this step recorded. */
     readonly branchOf?: string;
+    /** A search has run it after its first round: for the remaining steps, or as a draw. */
+    readonly search?: 'steps' | 'draw';
   };
   /** What the system is held to. Absent for demos, services and plans of older versions. */
   readonly promises?: RunPromises;

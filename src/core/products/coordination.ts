@@ -1,6 +1,10 @@
 /** The stores that keep configuration, locks and leases. */
 import type { Product } from './product.ts';
-import { enabled, setting } from './settings.ts';
+import { enabled, setting, variedSettings } from './settings.ts';
+
+/** Only 3.7 has dropped the prefix, and ignores this variable with a warning. */
+const etcdVariable = (name: string): string =>
+  `ETCD_${name.startsWith('compaction') ? 'EXPERIMENTAL_' : ''}${name.toUpperCase().replaceAll('-', '_')}={}`;
 
 export const etcd: Product = {
   title: 'etcd',
@@ -27,6 +31,13 @@ export const etcd: Product = {
   standalone: { program: 'etcd', debianPackage: 'etcd-server', dataOptions: ['data-dir'] },
   logins: [{ password: '^ETCD_ROOT_PASSWORD=' }],
   addressWords: 'etcd',
+  varied: variedSettings('https://etcd.io/docs/v3.5/op-guide/configuration/', etcdVariable, {
+    'snapshot-count': ['5', '100000'],
+    'compaction-batch-limit': ['1'],
+    'backend-batch-limit': ['1'],
+    // Five times the default heartbeat is the least that etcd accepts.
+    'election-timeout': ['500'],
+  }),
   promises: [
     {
       promise: { durability: 'power-loss' },
@@ -65,6 +76,16 @@ export const zookeeper: Product = {
   programs: String.raw`zkServer\.sh zookeeper-server-start(\.sh)?`,
   variables: /^(ZOO_MY_ID|ZOO_SERVERS|ZOOKEEPER_SERVER_ID)$/,
   logs: 'zookeeper',
+  varied: variedSettings(
+    'https://zookeeper.apache.org/doc/current/zookeeperAdmin.html#sc_advancedConfiguration',
+    (name) => `JAVA_TOOL_OPTIONS+=-Dzookeeper.${name}={}`,
+    {
+      snapCount: ['20'],
+      preAllocSize: ['16'],
+      maxBatchSize: ['1'],
+      globalOutstandingLimit: ['10'],
+    },
+  ),
   port: 2181,
   portSetting: /^(?:ZOOKEEPER_CLIENT_PORT|ZOO_PORT(?:_NUMBER)?|clientPort)=(\d+)/m,
   servers: {

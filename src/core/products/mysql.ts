@@ -1,6 +1,12 @@
 /** MySQL and MariaDB, and the ways to replicate them. */
-import { beforePort, type Product, type SourcedPromise, type Variant } from './product.ts';
-import { off, setting } from './settings.ts';
+import {
+  beforePort,
+  type Product,
+  type SourcedPromise,
+  type SourcedSetting,
+  type Variant,
+} from './product.ts';
+import { off, setting, variedSettings } from './settings.ts';
 
 const innodbFlushing =
   'https://mariadb.com/docs/server/ref/mdb/system-variables/innodb_flush_log_at_trx_commit';
@@ -22,11 +28,24 @@ const innodbDurability: readonly SourcedPromise[] = [
   },
 ];
 
+const variedAt = (source: string): SourcedSetting[] =>
+  variedSettings(source, (name) => `--${name}={}`, {
+    'max-binlog-size': ['4096'],
+    'innodb-max-dirty-pages-pct': ['0'],
+    'innodb-purge-batch-size': ['1'],
+  });
+
+const ofMariadb = variedAt('https://mariadb.com/kb/en/server-system-variables/');
+const ofMysql = variedAt(
+  'https://dev.mysql.com/doc/refman/8.4/en/server-option-variable-reference.html',
+);
+
 const galeraQuorum =
   'https://mariadb.com/docs/galera-cluster/high-availability/understanding-quorum-monitoring-and-recovery';
 
 const galera: Variant = {
   title: 'Galera',
+  varied: ofMariadb,
   images: 'galera xtradb-cluster pxc',
   setting: /wsrep(?!.on\W+(off|0|false)\b)|galera_/i,
   promises: [
@@ -55,6 +74,7 @@ const serializableAtOnePrimary: SourcedPromise = {
 
 const groupReplication: Variant = {
   title: 'MySQL Group Replication',
+  varied: ofMysql,
   setting: /group[-_]replication/i,
   promises: [
     serializableAtOnePrimary,
@@ -88,6 +108,7 @@ const ndbCluster: Variant = {
 
 const mariadb: Variant = {
   title: 'MariaDB',
+  varied: ofMariadb,
   images: 'mariadb',
   programs: 'mariadbd',
   promises: [
@@ -140,5 +161,6 @@ export const mysql: Product = {
   officialImages: ['mysql', 'mariadb', 'percona'],
   addressWords: 'mysql2 trilogy',
   promises: [serializableAtOnePrimary, ...innodbDurability],
+  varied: ofMysql,
   variants: [galera, groupReplication, ndbCluster, mariadb],
 };

@@ -1,6 +1,6 @@
 /** PostgreSQL, and the managers that replace its primary. */
 import type { Product, SourcedPromise, Variant } from './product.ts';
-import { allOf, anyOf, off, on, setting } from './settings.ts';
+import { allOf, anyOf, off, on, setting, variedSettings } from './settings.ts';
 
 const withoutSync: SourcedPromise = {
   promise: { durability: 'kill' },
@@ -178,5 +178,17 @@ export const postgresql: Product = {
     withoutSync,
     withoutSynchronousCommit,
   ],
+  varied: variedSettings(
+    'https://www.postgresql.org/docs/current/runtime-config.html',
+    (name) => `-c ${name}={}`,
+    {
+      shared_buffers: ['1MB'],
+      wal_buffers: ['32kB'],
+      wal_compression: ['on'],
+      commit_delay: ['1000'],
+      autovacuum_naptime: ['1s'],
+      deadlock_timeout: ['10ms'],
+    },
+  ),
   variants: [patroni, repmgr, pgAutoFailover, stolon],
 };

@@ -7,6 +7,17 @@ export interface Documented {
   readonly title: string;
   /** A later entry replaces an earlier one for the same promise. */
   readonly promises?: readonly SourcedPromise[];
+  /** Settings that make rare code common. None may weaken a promise. */
+  readonly varied?: readonly SourcedSetting[];
+}
+
+export interface SourcedSetting {
+  /** As the product names it. `dsp init` leaves out a setting that the project has set. */
+  readonly name: string;
+  readonly values: readonly string[];
+  /** How a server gets it, as in a system's `varied`. */
+  readonly pass: string;
+  readonly source: string;
 }
 
 export interface Product extends Documented {

@@ -1,5 +1,6 @@
 /** Redis, and the servers that speak its protocol. */
-import type { Product, SourcedPromise, Variant } from './product.ts';
+import type { Product, SourcedPromise, SourcedSetting, Variant } from './product.ts';
+import { variedSettings } from './settings.ts';
 
 const hasSentinels = /sentinel/i;
 const isSharded = /cluster.enabled\W+yes|^(REDIS|VALKEY)_NODES=/im;
@@ -13,7 +14,16 @@ const asynchronousReplication = (source: string): SourcedPromise[] => [
   { promise: { partitions: 'may-lose-writes' }, source },
 ];
 
+const variedAt = (source: string): SourcedSetting[] =>
+  variedSettings(source, (name) => `--${name} {}`, {
+    'repl-backlog-size': ['16384'],
+    'repl-diskless-sync': ['no', 'yes'],
+    'repl-diskless-load': ['swapdb'],
+    'auto-aof-rewrite-min-size': ['4096'],
+  });
+
 const valkey: Variant = {
+  varied: variedAt('https://github.com/valkey-io/valkey/blob/unstable/valkey.conf'),
   title: 'Valkey',
   images: 'valkey',
   programs: 'valkey-(server|sentinel)',
@@ -103,5 +113,6 @@ export const redis: Product = {
       when: isSharded,
     },
   ],
+  varied: variedAt('https://github.com/redis/redis/blob/unstable/redis.conf'),
   variants: [dragonfly, keydb, valkey],
 };

@@ -1,4 +1,5 @@
 /** Patterns for a server's settings, which may be flags, variables or lines of a file. */
+import type { SourcedSetting } from './product.ts';
 
 /** Values, as sources of patterns. */
 export const on = 'true|on|yes|1';
@@ -29,3 +30,16 @@ export const anyOf = (...patterns: readonly RegExp[]): RegExp =>
 /** The patterns may match in any order. */
 export const allOf = (...patterns: readonly RegExp[]): RegExp =>
   new RegExp(`^${patterns.map(({ source }) => `(?=[^]*?(?:${source}))`).join('')}`, 'i');
+
+/** `passOf` says how a server gets the setting of this name, with `{}` for its value. */
+export const variedSettings = (
+  source: string,
+  passOf: (name: string) => string,
+  values: Readonly<Record<string, readonly string[]>>,
+): SourcedSetting[] =>
+  Object.entries(values).map(([name, each]) => ({
+    name,
+    values: each,
+    pass: passOf(name),
+    source,
+  }));

@@ -163,6 +163,10 @@ export interface Workload<Calls extends object = object> {
   readonly namesItsKeys?: true;
   /** It has reads, and any of its writes may be left out. */
   readonly mayOmitWrites?: true;
+  /** The functions of its load, the main write first, if any operation may be left out. */
+  readonly loadCalls?: readonly string[];
+  /** Its generator reads the option `load.keys`. */
+  readonly variesKeys?: true;
   /** How to run it on a system that lacks these calls. */
   readonly substitute?: Substitute<Calls>;
   /** An endless stream of operations under load; the run sets rate and time limit. */

@@ -52,7 +52,7 @@ export function suggestedScenario(
 
 /** Flags that choose the run's faults or its length, each with its value. */
 const faultFlags =
-  /^--(nemesis|scenario|shard|jobs|time-limit|(fault|calm)-seconds) |^--option '?sweep\.(only|skip|shard|scenario|keep-going|tries|rounds)=/;
+  /^--(nemesis|scenario|shard|jobs|time-limit|(fault|calm)-seconds) |^--option '?sweep\.(only|skip|shard|scenario|keep-going|tries|rounds|mix|mix-load)=/;
 
 /** Reaches to the next flag that is not within quotes. */
 const flagWithValue = /(?:'[^']*'|\\'|(?! --)[^'])+/g;

@@ -11,6 +11,7 @@ import type { Context } from './context.ts';
 import { commandRow, stepRow } from './copy.ts';
 import { el } from './dom.ts';
 import { countWithNoun, formatCount, formatDuration } from './format.ts';
+import { searchPanel } from './search.ts';
 import { leadingFinding, story } from './story.ts';
 import { verdictSign } from './verdict-sign.ts';
 import { stepOfFinding } from '../../core/findings/sweep-table.ts';
@@ -63,12 +64,14 @@ export function banner(context: Context): HTMLElement {
       : story(context, leading, leading.trial ? undefined : asides(context, leading))),
     hasFailed ? warningsLink(report) : undefined,
     report.exploration ? explorationRemarks(report, leading) : undefined,
+    report.search && searchPanel(report.search),
     clusterLinks(report),
     el('p', { class: 'particulars' }, ...title.particulars.map((text) => el('span', {}, text))),
     el(
       'div',
       { class: 'commands' },
-      stepRow(stepOfFinding(report.sweep, leading)),
+      // A step of a search may have failed with several settings, and each finding has its own.
+      report.search ? undefined : stepRow(stepOfFinding(report.sweep, leading)),
       commandRow(report.repeatsExactly ? repeatLabel : 'Try again', report.replay),
       commandRow('Shrink', report.shrink),
       commandRow('Re-check', report.recheck),

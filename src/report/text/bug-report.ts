@@ -34,6 +34,7 @@ import { occurrencesText } from './occurrences.ts';
 import { eventLines } from './pattern-lines.ts';
 import { patternPagePath } from './pattern-results.ts';
 import { promisesMarkdown } from './promise-lines.ts';
+import { searchMarkdown } from './search-lines.ts';
 import { setUpMarkdown } from './set-up-lines.ts';
 import { triesMarkdown } from './sweep-lines.ts';
 
@@ -50,6 +51,7 @@ export function bugReportMarkdown(
     ...(rest.length > 0 ? [markdownLine(rest.join(' '))] : []),
     ...triesMarkdown(run.verdict),
     ...findingMarkdown(run, first),
+    ...searchMarkdown(run.verdict),
     ...promisesMarkdown(run.verdict),
     ...setUpMarkdown(run, setUp),
     ...(others.length > 0 ? ['### Other failures of this run, which may have the same cause'] : []),

@@ -33,6 +33,7 @@ import {
 } from './markdown.ts';
 import { patternsMarkdown } from './pattern-lines.ts';
 import { promisesMarkdown } from './promise-lines.ts';
+import { searchMarkdown } from './search-lines.ts';
 import { setUpMarkdown } from './set-up-lines.ts';
 import { sweepMarkdown, triesMarkdown } from './sweep-lines.ts';
 
@@ -70,6 +71,7 @@ function overviewMarkdown(run: JudgedRun, setUp?: TestedSetUp): string {
     `## ${markdownText(title)}`,
     ...headlineLines(verdict.summary, verdict).map(markdownText),
     ...triesMarkdown(verdict),
+    ...searchMarkdown(verdict),
     ...failure(verdict),
     ...explanationOf(verdict).flatMap(linesOf).map(markdownLine),
     ...(verdict.exploration ? explorationMarkdown(verdict) : loadMarkdown(run)),

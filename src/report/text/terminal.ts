@@ -38,6 +38,7 @@ import { verdictWords, type JudgedRun } from './judged-run.ts';
 import { occurrencesText, withOccurrences } from './occurrences.ts';
 import { patternLines, violatedInvariantLines } from './pattern-lines.ts';
 import { promiseLines } from './promise-lines.ts';
+import { searchFindingRows, searchProblemRows, searchRows } from './search-lines.ts';
 import { sweepLines } from './sweep-lines.ts';
 import { verdictColours } from './verdict-colours.ts';
 import { wrapAtWords } from './wrap.ts';
@@ -179,6 +180,16 @@ function triesLines(verdict: VerdictFile, columns: number): string[] {
   return row ? wrapAtWords(field(...row, plain), columns) : [];
 }
 
+/** A command has no label, and stays on one line. */
+const searchLines = (verdict: VerdictFile, columns: number): string[] =>
+  [
+    ...searchRows(verdict),
+    ...searchFindingRows(verdict, true),
+    ...searchProblemRows(verdict),
+  ].flatMap(([label, text]) =>
+    wrapAtWords(field(label, text, plain), label === '' ? Infinity : columns),
+  );
+
 const pointLines = ({ sweepPoints }: VerdictFile, columns: number): string[] =>
   sweepPoints ? wrapAtWords(field('points', pointCountsText(sweepPoints), plain), columns) : [];
 
@@ -236,6 +247,7 @@ function openingLines(
     ...sweepLines(verdict.sweep ?? [], plan.options, paint, columns),
     ...tallyLines(verdict, columns),
     ...triesLines(verdict, columns),
+    ...searchLines(verdict, columns),
     ...pointLines(verdict, columns),
     ...promiseLines(verdict, columns),
     ...(noFaults ? [field(...noFaults, paint)] : []),

@@ -10,6 +10,7 @@ import {
   type JudgedCluster,
   readCluster,
 } from '../../store/clusters.ts';
+import { readVerdict } from '../../store/read-run.ts';
 import {
   createIn,
   createRunFolder,
@@ -21,6 +22,7 @@ import type { RunResult } from '../run.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import { commandsOf } from '../verdict/judge.ts';
 import { mergeVerdicts } from '../verdict/merge/merge-verdicts.ts';
+import { searchOfShards, withSearch } from '../verdict/merge/search.ts';
 import { type IsKnown, withNewFirst } from '../verdict/new-first.ts';
 
 /**
@@ -39,6 +41,7 @@ export function mergeRuns(
   // One of them may be `latest`, which is about to move.
   const sources = folders.flatMap((each) => clusterFolders(realpathSync(each)));
   const clusters = sources.map((source) => asOneOf(jobs, readCluster(source)));
+  const searches = folders.map((each) => readVerdict(each));
   const whole = divided ?? withoutShard(clusters[0]!.plan);
   const merged = withNewFirst(mergeVerdicts(whole, clusters), isKnown);
   const folder = createRunFolder(outFolder, whole, new Date());
@@ -58,7 +61,9 @@ export function mergeRuns(
   const isWholeSimulation = traitsOf(whole.runtime).isVirtual && shardOf(whole) === undefined;
   const parts = isWholeSimulation ? (shardOf(first)?.of ?? 1) : partCountOf(whole, first);
   const flag = parts > 1 && replay.startsWith('npx dsp test ') ? ` --jobs ${parts}` : '';
-  const verdict = { ...relocated(merged, origins, folder), replay: replay + flag, recheck };
+  const joined = { ...relocated(merged, origins, folder), replay: replay + flag, recheck };
+  const search = searchOfShards(searches);
+  const verdict = search ? withSearch(joined, search) : joined;
   writeVerdict(folder, verdict);
   return { folder, verdict };
 }

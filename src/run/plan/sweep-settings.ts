@@ -11,6 +11,7 @@ import type { Plan } from '../../core/model/plan.ts';
 import { survivableFaults } from '../../core/model/promises.ts';
 import { sweepScenario } from '../../core/model/scenarios.ts';
 import { sweepShard, withoutShard } from '../../core/model/shard.ts';
+import { mixOf, type StormMix, sweepMix, sweepMixLoad } from '../../core/model/storm-mix.ts';
 import type { Continuation } from '../../core/model/sweep-handover.ts';
 import { sweepRounds, sweepTries } from '../../core/model/sweep-tries.ts';
 import {
@@ -54,6 +55,8 @@ export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
   readonly advancesClocks?: boolean | undefined;
   /** How many steps, points and states are tried. */
   readonly depth: SweepDepth;
+  /** Present if the storm has only a few chosen faults. */
+  readonly mix?: StormMix | undefined;
 }
 
 export const sweepSkip = 'sweep.skip';
@@ -96,6 +99,9 @@ export const sweepEntry = {
       'first: one step of each family; reduced: all steps, and the likeliest points; all: every point [reduced]',
     [sweepShard]: 'the part of the steps to run, such as 2/4, as --shard sets it [all]',
     [sweepStormSeconds]: `how long faults overlap at the end of a cluster's sweep [5 rounds; simulated: ${virtualStormSeconds}]`,
+    [sweepMix]: 'the only faults of the storm, which then repeat densely, such as kill,pause [all]',
+    [sweepMixLoad]:
+      'the shape of the load in such a mix: idle, surge, slow-readers, mostly-CALL, no-CALL [usual]',
     [sweepAdvanceClocks]:
       "true: advance a service's clocks at the end, if jobs still wait for their leases [if a role has no ports]",
     [sweepForwardLinks]:
@@ -132,6 +138,7 @@ export const sweepSettingsOf = (plan: Partial<Plan>): SweepSettings => ({
     advancesClocks: plan.options[sweepAdvanceClocks] === 'true',
   }),
   continued: plan.sweep?.continued,
+  mix: mixOf(plan.options),
   depth: sweepDepths.find((depth) => depth === plan.options?.[sweepDepth]) ?? 'reduced',
 });
 
@@ -145,6 +152,17 @@ function timeLeftIn({ sweep, timeLimitSeconds }: Partial<Plan>): Partial<SweepSe
 export const continuedPlan = (plan: Plan, continued: Continuation): Plan => ({
   ...plan,
   sweep: { ...plan.sweep!, continued },
+});
+
+export const asSearchPart = (plan: Plan, search: 'steps' | 'draw'): Plan => ({
+  ...plan,
+  sweep: { ...plan.sweep!, search },
+});
+
+export const withTimeLimit = (plan: Plan, timeLimitSeconds: number): Plan => ({
+  ...plan,
+  timeLimitSeconds,
+  sweep: { ...plan.sweep, fixed: [...plan.sweep!.fixed, 'timeLimitSeconds'] },
 });
 
 export function validateSweep({ nemeses, options }: Plan): void {

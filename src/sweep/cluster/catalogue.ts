@@ -2,6 +2,7 @@
 import { memberChangeFamily } from '../../../nemeses/member-change/nemesis.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { usesEnv } from '../../core/model/roles.ts';
+import { slowReaders } from '../../core/model/storm-mix.ts';
 import { roleOf } from '../../core/model/topology.ts';
 import type { Swept } from '../../run/plan/resolved-plan.ts';
 import { nemesesIn } from '../planner/nemeses.ts';
@@ -36,6 +37,7 @@ export function clusterFamiliesOf(swept: Swept, plan: Pick<Plan, 'given'>): stri
     ...familiesOfPatterns(swept.system, plan),
     ...familiesOfRules(swept, plan),
     ...(damagesFiles(swept) ? ['disk-damage'] : []),
+    ...(swept.sweep?.mix?.load.includes(slowReaders.word) ? [slowReaders.family] : []),
   ];
 }
 

@@ -16,6 +16,7 @@ import type { Draft, NodesDraft } from './nodes-draft.ts';
 import { variantOf } from './products.ts';
 import { promisesDraft } from './promises-draft.ts';
 import type { ClusterSource } from './recognise.ts';
+import { variedDraft } from './varied-draft.ts';
 
 /** Without a `source`, the nodes are a skeleton. Never overwrites a file. */
 export function writeCluster(
@@ -32,9 +33,10 @@ export function writeCluster(
   const kind = chosen ?? nodes.stockClient?.name ?? nodes.product?.client ?? ownKind;
   const client = clientDraft(kind, nodes, api);
   const promises = promisesDraft(nodes, kind);
+  const varied = variedDraft(nodes);
   const text = configText(surveyed.name, nodes, {
     ...client,
-    lines: [...client.lines, ...promises.lines],
+    lines: [...client.lines, ...promises.lines, ...varied.lines],
   });
   const files = new Map([[configPath, text]]);
   for (const [file, content] of [...(nodes.files ?? []), ...(client.files ?? [])]) {
@@ -46,7 +48,7 @@ export function writeCluster(
     .filter(([name]) => !surveyed.dependencies.includes(name))
     .map(([name, version]) => `${name}@${version}`);
   const { found = [], steps = [] } = Object.groupBy(
-    [...nodes.rows, ...client.rows, ...promises.rows],
+    [...nodes.rows, ...client.rows, ...promises.rows, ...varied.rows],
     ([label]) => (label === 'next' ? 'steps' : 'found'),
   );
   return {

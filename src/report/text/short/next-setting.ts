@@ -51,7 +51,7 @@ interface Remedy {
 }
 
 /** For each reason why the planner left steps out. No setting makes a step reach its situation. */
-function remediesOf(steps: readonly CountedStep[], { sweepPoints }: VerdictFile): Remedy[] {
+function remediesOf(steps: readonly CountedStep[], { sweepPoints, search }: VerdictFile): Remedy[] {
   const omitted = steps.filter(({ row }) => row.outcome === 'not-tried');
   const groups = Map.groupBy(omitted, ({ row }) =>
     row.cause === 'impossible' ? reasonOf(row) : row.cause,
@@ -63,6 +63,7 @@ function remediesOf(steps: readonly CountedStep[], { sweepPoints }: VerdictFile)
     if (cause === 'unpromised') return [];
     if (cause === 'skipped') return { count, text: `skip nothing, to run ${more}` };
     if (cause === 'depth') {
+      if (search) return { count, text: `a larger budget, or the next night, runs ${more}` };
       const depth = sweepPoints?.depth === 'reduced' ? '--depth all' : 'the default --depth';
       return { count, text: `${depth} runs ${more}` };
     }

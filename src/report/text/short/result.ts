@@ -17,6 +17,7 @@ import { unreadNotes } from '../../wording/unread-notes.ts';
 import { findingCommands } from '../command-labels.ts';
 import { shownTrial } from '../exploration.ts';
 import type { JudgedRun } from '../judged-run.ts';
+import { searchFindingRows, searchProblemRows, searchRows } from '../search-lines.ts';
 import {
   closingRows,
   type Fields,
@@ -60,6 +61,7 @@ function passBlocks(run: JudgedRun, layout: Layout): Block[] {
   const next = nextSettingOf(run);
   return [
     triesBlock(run.verdict, layout),
+    ...searchBlocks(run.verdict, layout),
     promisesBlock(run.verdict.promises ?? [], layout),
     layout.list(warningRows(run.verdict), ranks.essential, 2),
     ...gapBlocks(run, layout, ranks.essential),
@@ -71,15 +73,16 @@ function failureBlocks(run: JudgedRun, layout: Layout): Block[] {
   const { verdict } = run;
   const { promises = [], sweep, exploration } = verdict;
   const isUnknown = verdict.verdict === 'unknown';
-  const violations = exploration
-    ? findingRows(verdict, 'violation')
-    : otherViolationsOf(run).map((text): Row => ['also', text]);
+  // A search lists its findings itself.
+  const others = verdict.search ? [] : otherViolationsOf(run).map((text): Row => ['also', text]);
+  const violations = exploration ? findingRows(verdict, 'violation') : others;
   const broken = promises.filter(({ status }) => status === 'broken');
   const [advice] = broken.flatMap((each) => weakerAdvice(each) ?? []);
   return [
     ...evidenceBlocks(run, layout),
     layout.growingRow(failedStepRow(verdict), ranks.essential + 1),
     triesBlock(verdict, layout),
+    ...searchBlocks(verdict, layout),
     layout.list(closingRows(verdict), ranks.essential, 2),
     promisesBlock(isUnknown ? promises : broken, layout),
     layout.growingRow(advice === undefined ? undefined : ['', advice], ranks.important),
@@ -98,6 +101,12 @@ function triesBlock(verdict: VerdictFile, layout: Layout): Block {
   const row = triesRow(verdict);
   return row ? [{ rank: ranks.essential, lines: layout.row(row, Infinity) }] : [];
 }
+
+const searchBlocks = (verdict: VerdictFile, layout: Layout): Block[] => [
+  searchRows(verdict).map((row) => ({ rank: ranks.essential, lines: layout.row(row, Infinity) })),
+  layout.list(searchFindingRows(verdict, false), ranks.essential, 3),
+  layout.list(searchProblemRows(verdict), ranks.essential, 2),
+];
 
 const gapBlocks = (run: JudgedRun, layout: Layout, rank: number): Block[] =>
   run.verdict.exploration

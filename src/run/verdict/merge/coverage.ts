@@ -4,6 +4,7 @@ import type { StepResult } from '../../../core/findings/sweep-table.ts';
 import { unfinishedCheck } from '../../../core/findings/unfinished-check.ts';
 import type { CheckResult } from '../../../core/findings/verdict.ts';
 import type { Plan } from '../../../core/model/plan.ts';
+import { searchPartOf } from '../../../core/model/search.ts';
 import { partCountOf, shardOf } from '../../../core/model/shard.ts';
 import { triesOf } from '../../../core/model/sweep-tries.ts';
 import { sweepName } from '../../../core/model/sweep.ts';
@@ -28,17 +29,19 @@ import { passedTries, triesIn, whyTooFewTries } from './tries.ts';
 
 export function mergedSweepCheck(
   plan: Plan,
-  clusters: readonly JudgedCluster[],
+  all: readonly JudgedCluster[],
   sweep: readonly StepResult[],
   results: readonly CheckResult[],
 ): CheckResult {
   const isShard = shardOf(plan) !== undefined;
+  // The first round of a search must be complete by itself.
+  const clusters = all.filter((each) => searchPartOf(each.plan) === searchPartOf(plan));
   const verdicts = clusters.map(({ verdict }) => verdict);
   const allSteps = verdicts.flatMap((verdict) => verdict.sweep ?? []);
   const misses = new Set(missNotes(allSteps).map(({ summary }) => summary));
-  const findings = verdicts
+  const findings = all
     .flatMap(
-      (verdict) => verdict.checks.find(({ checker }) => checker === sweepName)?.findings ?? [],
+      ({ verdict }) => verdict.checks.find(({ checker }) => checker === sweepName)?.findings ?? [],
     )
     .filter(({ type, summary }) => type !== unfinishedCheck && !misses.has(summary))
     .filter(({ type, title }) => type !== stepRemedy && title !== otherShards)

@@ -8,6 +8,7 @@ import { present } from '../../../core/data/present.ts';
 import { distinctFindings, identityOf } from '../../../core/findings/distinct-findings.ts';
 import { combine } from '../../../core/findings/verdict.ts';
 import type { Plan } from '../../../core/model/plan.ts';
+import { searchPartOf } from '../../../core/model/search.ts';
 import { shardOf } from '../../../core/model/shard.ts';
 import type { JudgedCluster } from '../../../store/clusters.ts';
 import type { ClusterSummary, VerdictFile } from '../../../store/verdict-file.ts';
@@ -19,6 +20,7 @@ import { bySeverity } from '../verdict-from.ts';
 import { withJudgedBranches } from './branches.ts';
 import { mergeChecks } from './checks.ts';
 import { mergeFindings, numbered } from './findings.ts';
+import { asAdditions } from './search.ts';
 import { mergeSteps, stepsOfEachWorkload } from './steps.ts';
 import { mergeTotals } from './totals.ts';
 import { triesIn } from './tries.ts';
@@ -28,9 +30,10 @@ import { triesIn } from './tries.ts';
  * each follows the one that it continues. The commands and phases are those of the first.
  */
 export function mergeVerdicts(plan: Plan, unnumbered: readonly JudgedCluster[]): VerdictFile {
-  const clusters = withJudgedBranches(
+  const judged = withJudgedBranches(
     unnumbered.map((cluster, index) => numbered(cluster, index + 1)),
   );
+  const clusters = searchPartOf(plan) ? judged : asAdditions(judged);
   const verdicts = clusters.map(({ verdict }) => verdict);
   const { format, version, seed, replay, recheck, phases, versions, shard, build } = verdicts[0]!;
   const sweep = mergeSteps(verdicts);

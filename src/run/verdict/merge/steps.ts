@@ -1,6 +1,6 @@
 /** One table from the steps of several clusters. */
 import { statusOf } from '../../../core/findings/sweep-account.ts';
-import type { StepResult } from '../../../core/findings/sweep-table.ts';
+import { isCalm, type StepResult } from '../../../core/findings/sweep-table.ts';
 import type { JudgedCluster } from '../../../store/clusters.ts';
 import type { VerdictFile } from '../../../store/verdict-file.ts';
 import { sumOfTries } from './tries.ts';
@@ -28,7 +28,8 @@ export function mergeSteps(verdicts: readonly VerdictFile[]): StepResult[] {
     others.filter(({ outcome }) => outcome !== 'not-tried').map((step) => [step.id, step]),
   );
   // A short-lived cluster may have made no long write, although others have.
-  const isInAll = (id: string) => tables.every((table) => table.some((step) => step.id === id));
+  const isInAll = (id: string) =>
+    tables.every((table) => isAddition(table) || table.some((step) => step.id === id));
   const untried = new Map(
     others
       .filter(({ steps }) => steps === undefined || steps.length === 0)
@@ -38,6 +39,10 @@ export function mergeSteps(verdicts: readonly VerdictFile[]): StepResult[] {
   const planned = [...ran.values().map(decidingResult), ...due.values()];
   return [...planned, ...omittedSteps(all, planned), ...untried.values()];
 }
+
+/** The run of a search lists only what it adds, and so says nothing about blind spots. */
+const isAddition = (table: readonly StepResult[]): boolean =>
+  table.every(({ outcome }) => outcome === 'violation') || !table.some(isCalm);
 
 /** A row for each step and workload, since a step may fail in one and keep a promise in another. */
 export const stepsOfEachWorkload = (clusters: readonly JudgedCluster[]): StepResult[] =>

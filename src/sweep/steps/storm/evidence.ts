@@ -4,6 +4,7 @@ import { crashKinds } from '../../../core/faults/crash-point.ts';
 import { fields } from '../../../core/data/fields.ts';
 import { type Fault, faultTimeline } from '../../../core/faults/timeline.ts';
 import type { Entry } from '../../../core/history/entry.ts';
+import type { StormMix } from '../../../core/model/storm-mix.ts';
 
 export interface StormEvidence {
   readonly isReached: boolean;
@@ -26,6 +27,18 @@ export function stormEvidence(marks: readonly Entry[], hasBackground: boolean): 
   const families = [...new Set(overlapping.map(({ family }) => family))].toSorted().join(', ');
   const others = counted(overlapping.length, 'other fault');
   return { isReached: true, text: `${repeated}; nodes crashed during ${others} (${families})` };
+}
+
+/** A mix is reached if each of its faults has hit something. */
+export function mixEvidence(marks: readonly Entry[], mix: StormMix): StormEvidence {
+  const hits = Map.groupBy(
+    faultTimeline(marks).filter(({ outcome, miss }) => outcome === 'installed' && !miss),
+    ({ family, evidence }) => (family === 'crash-point' ? fields(evidence)['crash'] : family),
+  );
+  const missing = mix.faults.filter((family) => !hits.has(family));
+  if (missing.length > 0) return { isReached: false, text: `no ${missing.join(' or ')} hit` };
+  const counts = Array.from(hits, ([family, { length }]) => `${length} × ${String(family)}`);
+  return { isReached: true, text: counts.join(', ') };
 }
 
 const isCrash = ({ family }: Fault): boolean => crashKinds.some((kind) => kind === family);

@@ -15,8 +15,14 @@ export interface StormRound {
   readonly background: readonly BackgroundFault[];
   /** A node that starts during the round may be unable to reach its peers. */
   readonly hidesPeers: boolean;
-  /** A one-shot action that begins just before the first crash. */
-  readonly action: string | undefined;
+  /** One-shot actions that begin just before the first crash, and may repeat until the last. */
+  readonly actions: readonly string[];
+  readonly repeatsActions?: true;
+  /** The load surges until the first crash, or the clients send nothing throughout. */
+  readonly surges: boolean;
+  readonly isIdle?: boolean;
+  /** How many writes are accepted between the last round and this one. */
+  readonly writesBefore?: number;
   /** The time before the first crash, as a share of the time that an election may take. */
   readonly leadShare: number;
   readonly crashes: readonly StormCrash[];
@@ -37,12 +43,14 @@ export interface StormCrash {
   readonly family: CrashKind;
   readonly target: TargetName;
   readonly again: boolean;
+  /** The name of a crash point. If no node reaches it soon, they crash where they are. */
+  readonly point?: string | undefined;
   /** The time before the crash, and the time until the restart. */
   readonly upSeconds: number;
   readonly downSeconds: number;
 }
 
-const hidingFamilies = new Set(['partition', 'pause', 'flaky-link']);
+export const hidingFamilies = new Set(['partition', 'pause', 'flaky-link']);
 const partitionChance = 0.7;
 
 export function* drawStormRounds(
@@ -77,8 +85,8 @@ export function* drawStormRounds(
       beginsWithLeader: random.chance(0.5),
       // A nemesis heals all its faults together.
       background: [...new Map(drawn.map((each) => [each.family, each])).values()],
-      action:
-        storm.actions.length > 0 && random.chance(0.3) ? random.pick(storm.actions) : undefined,
+      actions: storm.actions.length > 0 && random.chance(0.3) ? [random.pick(storm.actions)] : [],
+      surges: true,
       leadShare: logUniform(random, 0.1, 1),
       crashes: Array.from({ length: random.integer(2, 3) }, (_, index) =>
         drawCrash(hidesPeers ? { ...crashed, killsStarts: false } : crashed, index, random),
@@ -88,7 +96,7 @@ export function* drawStormRounds(
 }
 
 /** Deals every item once before any comes again, because a storm has only a few rounds. */
-function dealer<Item>(items: readonly Item[], random: Random): () => Item | undefined {
+export function dealer<Item>(items: readonly Item[], random: Random): () => Item | undefined {
   let left: Item[] = [];
   return () => {
     if (left.length === 0) left = random.shuffle(items);
@@ -96,7 +104,7 @@ function dealer<Item>(items: readonly Item[], random: Random): () => Item | unde
   };
 }
 
-const drawPartition = (at: StormRole, random: Random): BackgroundFault => ({
+export const drawPartition = (at: StormRole, random: Random): BackgroundFault => ({
   at,
   family: 'partition',
   fields: { shape: random.pick(at.shapes), mode: 'blackhole', ...backingOf(at.role) },
@@ -104,7 +112,7 @@ const drawPartition = (at: StormRole, random: Random): BackgroundFault => ({
   holdShare: logUniform(random, 0.3, 1.5),
 });
 
-function drawBackground(
+export function drawBackground(
   kind: BackgroundKind,
   at: StormRole,
   random: Random,
@@ -136,7 +144,7 @@ function drawBackground(
   }
 }
 
-function drawCrash(at: StormRole, index: number, random: Random): StormCrash {
+export function drawCrash(at: StormRole, index: number, random: Random): StormCrash {
   const family = random.pick(at.crashes);
   return {
     family,

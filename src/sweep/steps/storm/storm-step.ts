@@ -1,17 +1,19 @@
 /** The storm as a step. It may inject only what the steps before it allow. */
+import { slowReaders, stormId } from '../../../core/model/storm-mix.ts';
 import { skippedByOption, stormSecondsOf } from '../../../run/plan/sweep-settings.ts';
 import { obstacleOf } from '../../planner/obstacles.ts';
 import { isSkipped } from '../../planner/skip.ts';
 import { impossible } from '../../step-spec.ts';
 import type { Step, StepDefinition } from '../../step.ts';
 import { stormOf } from './allowance.ts';
+import { whyNotMixed } from './mix-rounds.ts';
 import { runStorm } from './storm.ts';
 
 export const stormStep: StepDefinition = {
   name: 'storm',
   manuals: [
     {
-      ids: ['storm:all'],
+      ids: [stormId],
       what: '[Random faults overlap](docs/reference/sweep-steps.md#the-storm), while nodes crash again and again',
       condition: 'one node crashes twice, and nodes crash while another fault is in effect',
       page: 'docs/reference/sweep-steps.md#the-storm',
@@ -33,10 +35,12 @@ export const stormStep: StepDefinition = {
     const storm = stormOf(earlier, (step) =>
       isSkipped(step, system) ? skippedByOption : obstacleOf(step, system)?.why,
     );
-    const why = storm.whyNot;
+    const { mix } = system.resolved.sweep!;
+    const why = storm.whyNot ?? (mix && whyNotMixed(storm, mix));
+    const ofMix = mix ? ['crash-point', slowReaders.family] : [];
     const step: Step = {
       name: {
-        id: 'storm:all',
+        id: stormId,
         fault: 'storm',
         target: 'all',
         group: 'overlapping faults',
@@ -46,11 +50,13 @@ export const stormStep: StepDefinition = {
       target: 'all',
       family: 'storm',
       faults: [{ family: 'kill', target: 'any', role: undefined }],
-      optionalFaults: [...stormStep.nemeses, ...storm.actions],
-      condition: 'a node crashes repeatedly, and nodes crash during another fault',
+      optionalFaults: [...stormStep.nemeses, ...storm.actions, ...ofMix],
+      condition: mix
+        ? `each of these hits something: ${mix.faults.join(', ')}`
+        : 'a node crashes repeatedly, and nodes crash during another fault',
       obstacle: why === skippedByOption ? { cause: 'skipped', why } : impossible(why),
       seconds: stormSecondsOf(system.plan.options, system.resolved.runtime.isVirtual) ?? 25,
-      run: (controls) => runStorm(controls, storm),
+      run: (controls) => runStorm(controls, storm, mix),
     };
     return [step];
   },

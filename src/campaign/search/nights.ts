@@ -1,0 +1,92 @@
+/**
+ * The file in which searches record what they have tested, so that the next begins with the rest.
+ * It only orders the work. No verdict depends on it, so one that cannot be used is replaced.
+ */
+import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { z } from 'zod';
+import { messageOf } from '../../core/errors.ts';
+import { decodeText } from '../../core/text/decode-text.ts';
+import { count, object, parseJson, stringList, text } from '../../store/read-json.ts';
+import { addCounts, type PairCounts, pairKey } from './coverage.ts';
+
+export interface Nights {
+  readonly nights: number;
+  readonly pairs: PairCounts;
+  /** The steps that have passed since the remaining steps last ran to their end. */
+  readonly steps: readonly string[];
+}
+
+/** The least tested choices give way, such as the steps of an earlier configuration. */
+const choicesMax = 1000;
+const fileBytesMax = 2 ** 22;
+const countMax = 9;
+
+const schema = object({
+  format: z.literal('dsp-nights', '"dsp-nights"'),
+  version: z.literal(1, '1'),
+  system: text,
+  nights: count,
+  steps: stringList,
+  choices: stringList,
+  /** For each choice, one digit for its pair with each earlier one, without trailing zeros. */
+  counts: z.array(z.string('digits').regex(/^\d*$/, 'digits'), 'a list'),
+}).refine(
+  ({ choices, counts }) =>
+    counts.length === choices.length && counts.every((row, index) => row.length <= index),
+  'a row of counts for each choice',
+);
+
+export const nightsPath = (outFolder: string, system: string): string =>
+  join(outFolder, 'nights', `${encodeURIComponent(system)}.json`);
+
+const noNights = (): Nights => ({ nights: 0, pairs: new Map(), steps: [] });
+
+/** `note` says why the search starts afresh. */
+export function readNights(path: string, system: string): Nights & { readonly note?: string } {
+  const afresh = (why: string) => ({ ...noNights(), note: `the search starts afresh: ${why}` });
+  if (!existsSync(path)) return afresh(`there is no ${path}`);
+  try {
+    const stats = statSync(path);
+    if (!stats.isFile() || stats.size > fileBytesMax) return afresh(`${path} is not dsp's file`);
+    const file = parseJson(decodeText(readFileSync(path)), schema, path);
+    if (file.system !== system) return afresh(`${path} is of the system ${file.system}`);
+    const pairs = file.counts.flatMap((row, one) =>
+      row
+        .split('')
+        .map((digit, other) => [pairKey(file.choices[one]!, file.choices[other]!), +digit] as const)
+        .filter(([, times]) => times > 0),
+    );
+    return { nights: file.nights, steps: file.steps, pairs: new Map(pairs) };
+  } catch (thrown) {
+    return afresh(messageOf(thrown));
+  }
+}
+
+/** Reads the file again, because another shard may have written it meanwhile. */
+export function addNight(path: string, system: string, night: Omit<Nights, 'nights'>): void {
+  const { nights, pairs } = readNights(path, system);
+  addCounts(pairs, night.pairs);
+  const totals: PairCounts = new Map();
+  for (const [pair, times] of pairs)
+    addCounts(
+      totals,
+      (JSON.parse(pair) as string[]).map((name) => [name, times]),
+    );
+  const choices = [...totals.keys()]
+    .toSorted((a, b) => totals.get(b)! - totals.get(a)!)
+    .slice(0, choicesMax);
+  const counts = choices.map((one, index) =>
+    choices
+      .slice(0, index)
+      .map((other) => Math.min(countMax, pairs.get(pairKey(one, other)) ?? 0))
+      .join('')
+      .replace(/0+$/, ''),
+  );
+  const { steps } = night;
+  const file = { format: 'dsp-nights', version: 1, system, nights: nights + 1 };
+  const partial = `${path}.${process.pid}.tmp`;
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(partial, `${JSON.stringify({ ...file, steps, choices, counts }, null, 1)}\n`);
+  renameSync(partial, path);
+}

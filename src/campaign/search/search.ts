@@ -1,0 +1,353 @@
+/**
+ * Spends the time after the first round of a sweep (ADR 54). Its lanes take the remaining steps,
+ * then the examination of new findings, and otherwise the draw with the least tested pairs.
+ */
+import { rmSync } from 'node:fs';
+import { messageOf } from '../../core/errors.ts';
+import { statusOf } from '../../core/findings/sweep-account.ts';
+import type { Finding } from '../../core/findings/verdict.ts';
+import type { Plan } from '../../core/model/plan.ts';
+import { traitsOf } from '../../core/model/runtime-traits.ts';
+import type { SearchResult } from '../../core/model/search.ts';
+import { shardOf } from '../../core/model/shard.ts';
+import { stormId } from '../../core/model/storm-mix.ts';
+import { calmStep, type SweepDepth } from '../../core/model/sweep.ts';
+import { type Random, seededRandom } from '../../core/random.ts';
+import type { Definitions } from '../../run/plan/definitions.ts';
+import type { RunResult } from '../../run/run.ts';
+import { whyInconclusive } from '../../run/verdict/merge/search.ts';
+import { clusterFolder, readOwnPlan } from '../../store/clusters.ts';
+import { readVerdict } from '../../store/read-run.ts';
+import type { VerdictFile } from '../../store/verdict-file.ts';
+import type { FailurePolicy } from '../policy.ts';
+import { workThrough } from '../pool.ts';
+import type { IsFree } from '../variation.ts';
+import { type Choice, choicesOf, choiceText, type Draw, tryPlanOfDraw } from './choice.ts';
+import { Coverage } from './coverage.ts';
+import { drawOne, drawsMix } from './draw.ts';
+import { examine } from './examine.ts';
+import {
+  type FindingGroup,
+  FindingGroups,
+  flagCommandOf,
+  isDoubtful,
+  searchFindingOf,
+} from './findings.ts';
+import type { Lane } from './lanes.ts';
+import { addNight, type Nights, readNights } from './nights.ts';
+import { Problems } from './problems.ts';
+import { hasRunAllSteps, passedStepsIn, plansOfRemainingSteps } from './remaining-steps.ts';
+import { Room } from './room.ts';
+import { allChoicesOf, type SearchSpace, spaceOf } from './space.ts';
+
+export interface SearchOptions {
+  readonly definitions: Definitions;
+  readonly isFree: IsFree;
+  /** That of the remaining steps. */
+  readonly depth: SweepDepth;
+  readonly policy: FailurePolicy | undefined;
+  readonly stopOnViolation: boolean;
+  readonly nightsPath: string;
+  /** All beyond the minimum work only while the host has room. */
+  readonly lanes: number;
+  readonly lanesMin: number;
+  /** Each wave of runs waits for its slowest, so all lanes must share the remaining steps. */
+  readonly hasWaves: boolean;
+  readonly openLane: () => Lane;
+  readonly secondsLeft: () => number;
+  /** Aborts when the time is up, or the user interrupts. */
+  readonly signal: AbortSignal;
+  readonly stopNow: AbortSignal;
+  readonly onNote: (line: string) => void;
+  readonly onProgress: (runs: number, findings: number) => void;
+}
+
+export interface FinishedSearch {
+  readonly result: Omit<SearchResult, 'budgetSeconds'>;
+  /** The runs that belong in the result, besides the first round. */
+  readonly folders: readonly string[];
+}
+
+type Work = (lane: Lane) => Promise<void>;
+
+/** More candidates would make rare choices as common as those that the weights favour. */
+const candidatesPerDraw = 4;
+const invalidDrawsMax = 200;
+const drawSecondsMax = 90;
+/** A system with so many different failures needs fixes more than further runs. */
+const groupsMax = 30;
+/** Of all lanes' time. A step's finding already has a command, so it gets less. */
+const examinationShares = { drawn: 0.35, ofStep: 0.1 };
+/** Of the time that is left. The final reads and the checks follow the steps. */
+const stepsShare = 0.5;
+const lanesPerSweep = 4;
+
+export class Search {
+  readonly #first: RunResult & { readonly plan: Plan };
+  readonly #options: SearchOptions;
+  readonly #space: SearchSpace;
+  readonly #random: Random;
+  readonly #earlier: Nights;
+  readonly #coverage: Coverage;
+  readonly #groups: FindingGroups;
+  readonly #problems: Problems;
+  readonly #unexamined: FindingGroup[] = [];
+  readonly #ofSteps: RunResult[] = [];
+  #stepRuns = 0;
+  #draws = 0;
+  #runs = 0;
+  #untested = 0;
+  readonly #seconds = { runs: 0, examinations: 0 };
+  #examining = 0;
+  #hasNoDraw = false;
+
+  constructor(first: RunResult & { readonly plan: Plan }, options: SearchOptions) {
+    const { plan } = first;
+    const { note, ...earlier } = readNights(options.nightsPath, plan.system);
+    if (note !== undefined) options.onNote(`note: ${note}`);
+    this.#first = first;
+    this.#options = options;
+    this.#space = spaceOf(first, options.definitions, options.isFree);
+    this.#random = seededRandom(plan.seed).fork(`search/${shardOf(plan)?.index ?? 1}`);
+    this.#earlier = earlier;
+    this.#coverage = new Coverage(earlier.pairs);
+    this.#groups = new FindingGroups(options.policy);
+    this.#problems = new Problems((line) => options.onNote(`note: ${line}`));
+    this.#addStepFindings(first);
+  }
+
+  async run(): Promise<FinishedSearch> {
+    const { lanes: workers, openLane: open, signal, stopNow } = this.#options;
+    const pool = { workers, open, signal, stopNow };
+    await workThrough(this.#work(), (work, lane) => work(lane), pool);
+    this.#recordNight();
+    return this.#finished();
+  }
+
+  *#work(): Generator<Work, void> {
+    const { lanes, hasWaves, depth, secondsLeft } = this.#options;
+    const parts = hasWaves ? lanes : Math.ceil(lanes / lanesPerSweep);
+    const done = [...passedStepsIn(this.#first.verdict), ...this.#earlier.steps];
+    const seconds = secondsLeft() * stepsShare;
+    const plans = plansOfRemainingSteps(this.#first.plan, depth, done, parts);
+    this.#stepRuns = plans.length;
+    const room = new Room(this.#options.lanesMin);
+    const isOver = (): boolean => this.#isOver;
+    const turn: Work = async (lane) => {
+      using entered = await room.enter(isOver);
+      if (entered === undefined || isOver()) return;
+      const plan = plans.shift();
+      if (plan !== undefined) return await this.#runSteps(plan, seconds, lane);
+      await (this.#nextExamination() ?? this.#nextDraw())?.(lane);
+    };
+    while (!isOver()) yield turn;
+  }
+
+  get #isOver(): boolean {
+    const { all } = this.#groups;
+    const isNew = (group: FindingGroup): boolean =>
+      !group.violations[0]!.isKnown && !this.#isDoubtful(group);
+    if (all.length >= groupsMax)
+      this.#problems.add(`the search ended early, at ${groupsMax} different findings`);
+    return (
+      this.#hasNoDraw ||
+      all.length >= groupsMax ||
+      (this.#options.stopOnViolation && all.some(isNew)) ||
+      this.#runsLeft < 1
+    );
+  }
+
+  get #runsLeft(): number {
+    const { signal, secondsLeft } = this.#options;
+    const meanSeconds = this.#seconds.runs / Math.max(1, this.#runs);
+    return signal.aborted ? 0 : secondsLeft() / Math.max(meanSeconds, 0.1);
+  }
+
+  async #runSteps(plan: Plan, seconds: number, lane: Lane): Promise<void> {
+    const outcome = await lane.run(plan, seconds);
+    const what = 'the run of the remaining steps';
+    if ('problem' in outcome) return this.#problems.noteUntested(what, outcome.problem);
+    const run = { ...outcome, verdict: readVerdict(outcome.folder) };
+    const why = whyInconclusive(run.verdict);
+    if (why !== undefined) this.#problems.add(`${what} is incomplete: ${why}`);
+    if (!hasStarted(run.verdict)) return rmSync(run.folder, { recursive: true, force: true });
+    this.#ofSteps.push(run);
+    this.#addStepFindings(run);
+  }
+
+  #addStepFindings(run: RunResult): void {
+    const drawOf = ({ cluster, step = calmStep.id }: Finding): Draw => {
+      const { workload } = readOwnPlan(clusterFolder(run.folder, cluster));
+      return [
+        ...choicesOf('workload', workload === this.#first.plan.workload ? [] : [workload]),
+        ...choicesOf('step', step === calmStep.id ? [] : [step]),
+      ];
+    };
+    this.#noteFindings(this.#groups.addSteps(run, drawOf));
+  }
+
+  #noteFindings(groups: readonly FindingGroup[]): void {
+    for (const group of groups.filter(({ violations }) => !violations[0]!.isKnown)) {
+      this.#unexamined.push(group);
+      const { summary } = group.violations[0]!.finding;
+      if (group.isDrawn)
+        this.#options.onNote(`violation with ${group.draw.map(choiceText).join(', ')}: ${summary}`);
+    }
+  }
+
+  #nextExamination(): Work | undefined {
+    const { lanesMin: lanes, secondsLeft } = this.#options;
+    const group = this.#unexamined.find(({ isDrawn }) => isDrawn) ?? this.#unexamined[0];
+    if (group === undefined || this.#examining >= Math.max(1, lanes >> 1)) return undefined;
+    const share = examinationShares[group.isDrawn ? 'drawn' : 'ofStep'];
+    const { runs, examinations } = this.#seconds;
+    const spent = examinations + (group.isDrawn ? 0 : this.#examining * drawSecondsMax);
+    if (spent > share * (runs + lanes * secondsLeft())) return undefined;
+    this.#unexamined.splice(this.#unexamined.indexOf(group), 1);
+    this.#examining += 1;
+    return async (lane) => {
+      await examine(group, {
+        base: this.#space,
+        runsLeft: () => this.#runsLeft,
+        run: async (plan, draw) => {
+          const run = await this.#runDraw(plan, draw, lane, group);
+          const hasFailed = run !== undefined && this.#groups.shows(run, group);
+          if (!hasFailed && this.#options.signal.aborted) return undefined;
+          return { hasFailed, command: flagCommandOf(run?.verdict.replay) };
+        },
+      });
+      this.#examining -= 1;
+    };
+  }
+
+  #nextDraw(): Work | undefined {
+    for (let count = 0; count < invalidDrawsMax; count++) {
+      const random = this.#random.fork(`${this.#draws}/${count}`);
+      const isMix = drawsMix(this.#space, this.#random.fork(`kind/${this.#draws}/${count >> 4}`));
+      const candidates = Array.from({ length: candidatesPerDraw }, () =>
+        drawOne(this.#space, isMix, random).filter((choice) => !this.#problems.isRefused(choice)),
+      ).toSorted((a, b) => this.#coverage.noveltyOf(b) - this.#coverage.noveltyOf(a));
+      const seed = `${this.#first.plan.seed}-${random.integer(1, 999_999)}`;
+      for (const draw of candidates) {
+        const plan = tryPlanOfDraw(this.#space, draw, seed);
+        if (plan === undefined) continue;
+        this.#draws += 1;
+        this.#coverage.noteAttempt(draw);
+        return async (lane) => void (await this.#runDraw(plan, draw, lane));
+      }
+    }
+    this.#problems.add('the search ended early, because no draw suits this system');
+    this.#hasNoDraw = true;
+    return undefined;
+  }
+
+  /** Undefined if the cluster did not get to its load. The run's folder may be gone. */
+  async #runDraw(
+    plan: Plan,
+    draw: Draw,
+    lane: Lane,
+    examined?: FindingGroup,
+  ): Promise<RunResult | undefined> {
+    const { secondsLeft, signal, onProgress } = this.#options;
+    const secondsBefore = secondsLeft();
+    const outcome = await lane.run(plan, drawSecondsMax);
+    const run = 'folder' in outcome && { ...outcome, verdict: readVerdict(outcome.folder) };
+    const isStarted = run && hasStarted(run.verdict);
+    if (isStarted) this.#noteFindings(this.#groups.addDraw(run, draw, examined));
+    else if (run) rmSync(run.folder, { recursive: true, force: true });
+    if (signal.aborted && !(run && run.verdict.verdict === 'invalid')) return undefined;
+
+    const seconds = secondsBefore - secondsLeft();
+    this.#runs += 1;
+    this.#seconds.runs += seconds;
+    if (examined) this.#seconds.examinations += seconds;
+    if (isStarted) this.#noteCoverage(draw, run.verdict);
+    else this.#untested += 1;
+    if ('problem' in outcome) this.#problems.noteUntested('a run', outcome.problem);
+    else if (run && !isStarted) this.#problems.noteFailedStart(draw, run.verdict.summary);
+    onProgress(this.#runs, this.#groups.all.length);
+    return isStarted ? run : undefined;
+  }
+
+  #noteCoverage(draw: Draw, verdict: VerdictFile): void {
+    this.#problems.noteStart(draw);
+    const why = whyInconclusive(verdict);
+    const tested = why === undefined ? testedChoices(draw, verdict) : undefined;
+    if (tested) return this.#coverage.noteTested(tested);
+    this.#untested += 1;
+    if (why !== undefined)
+      this.#problems.noteUntested(
+        `a run with ${draw.map(choiceText).join(', ')}`,
+        why,
+        kindOf(verdict),
+      );
+  }
+
+  #recordNight(): void {
+    const verdicts = this.#ofSteps.map(({ verdict }) => verdict);
+    const isComplete = verdicts.length === this.#stepRuns && verdicts.every(hasRunAllSteps);
+    const judged = verdicts.filter((verdict) => whyInconclusive(verdict) === undefined);
+    const steps = isComplete ? [] : [...this.#earlier.steps, ...judged.flatMap(passedStepsIn)];
+    const night = { pairs: this.#coverage.tonight, steps: [...new Set(steps)] };
+    try {
+      addNight(this.#options.nightsPath, this.#first.plan.system, night);
+    } catch (thrown) {
+      this.#problems.add(`this night was not recorded: ${messageOf(thrown)}`);
+    }
+  }
+
+  /** A simulation has no host that could be too slow. */
+  #isDoubtful(group: FindingGroup): boolean {
+    return isDoubtful(group) && !traitsOf(this.#first.plan.runtime).isVirtual;
+  }
+
+  #finished(): FinishedSearch {
+    const groups = this.#groups;
+    const certain = groups.all.filter((group) => !this.#isDoubtful(group));
+    const folders = new Set([
+      ...this.#ofSteps.map(({ folder }) => folder),
+      ...certain.flatMap((group) => groups.foldersOf(group)),
+    ]);
+    const doubts = groups.all
+      .filter((group) => this.#isDoubtful(group))
+      .map((group) => ({ group, folder: groups.foldersOf(group)[0]! }))
+      .filter(({ folder }) => !folders.has(folder))
+      .map(({ group, folder }) => doubtText(group, folder));
+    folders.delete(this.#first.folder);
+    const choices = allChoicesOf(this.#space);
+    return {
+      folders: [...folders],
+      result: {
+        runs: this.#runs,
+        untested: this.#untested,
+        pairs: this.#coverage.among(choices),
+        nights: this.#earlier.nights + 1,
+        findings: certain.map(searchFindingOf),
+        problems: [...doubts, ...this.#problems.lines()],
+      },
+    };
+  }
+}
+
+const hasStarted = ({ phases }: VerdictFile): boolean => phases.some(({ name }) => name === 'load');
+
+const kindOf = ({ verdict, reason, errorCode }: VerdictFile): string =>
+  `${verdict} ${reason ?? errorCode}`;
+
+function doubtText({ violations, rate }: FindingGroup, folder: string): string {
+  const again = rate ? `and not in ${rate.runs} further ones` : 'with no time to run it again';
+  return `a deadline was missed in one run, ${again}: ${violations[0]!.finding.summary} (${folder})`;
+}
+
+/** Without the steps that did not reach their condition. Undefined if none of them did. */
+function testedChoices(draw: Draw, { sweep = [] }: VerdictFile): Draw | undefined {
+  const stepOf = ({ kind, value }: Choice): string | undefined => {
+    if (kind === 'step') return value;
+    return kind === 'fault' ? stormId : undefined;
+  };
+  const isTested = (id: string | undefined): boolean =>
+    sweep.some((row) => row.id === id && ['passed', 'failed'].includes(statusOf(row) ?? ''));
+  const missed = draw.filter((choice) => stepOf(choice) && !isTested(stepOf(choice)));
+  const hasOnlyMisses = missed.length > 0 && missed.length === draw.filter(stepOf).length;
+  return hasOnlyMisses ? undefined : draw.filter((choice) => !missed.includes(choice));
+}
