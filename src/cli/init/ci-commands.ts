@@ -44,6 +44,8 @@ const isSimulated = (code: string): boolean => /\bruntime\s*:\s*['"]sim['"]/.tes
 
 const allWorkloads = '--workload all';
 
+const nightSeconds = 3600;
+
 const firstRoundIfQuick = { quick: ['--depth first'], nightly: [allWorkloads] };
 
 const exploreCommand = (code: string): CiCommand => ({
@@ -132,7 +134,20 @@ function sweepCommand(code: string, name: 'sweep' | 'test', flags: readonly stri
     const why = 'the sweep, one fault at a time';
     // Shards would disturb each other through whatever they share.
     const isSharded = !hasAddresses(code) && !/\boutside\s*[:,}]/.test(code);
-    return { name, flags, flagsOfTier: firstRoundIfQuick, why, isSharded };
+    // A running cluster gets no more than the steps, and cannot be replaced after a finding.
+    if (hasAddresses(code)) return { name, flags, flagsOfTier: firstRoundIfQuick, why, isSharded };
+    const flagsOfTier = {
+      quick: [...flags, ...firstRoundIfQuick.quick],
+      nightly: [allWorkloads, `--budget-seconds ${nightSeconds}`],
+    };
+    return {
+      name,
+      flags: [],
+      flagsOfTier,
+      why: `${why}; at night a search`,
+      isSharded,
+      searches: true,
+    };
   }
   const nemesis = name === 'sweep' ? ['--nemesis', 'sweep'] : [];
   return campaignCommand('the sweep', [...nemesis, ...flags], {

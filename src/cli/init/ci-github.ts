@@ -11,10 +11,12 @@ import {
   indented,
   type Job,
   jobName,
+  nightsFolder,
   packCommand,
   resultFolders,
   runFolders,
   scalar,
+  searches,
   seedVariable,
   shardCount,
   type Tier,
@@ -92,8 +94,10 @@ const testingKeys = (job: Job, tier: Tier, artifact: string): string => `    run
 ${indented(6, [...serverSteps(job.servers), ...installSteps(job)])}
       # Build or install your server here.
 ${indented(6, [
+  ...nightsStep(job, tier, 'restore'),
   ...dspSteps(job, tier),
   ...ownResultsStep(job),
+  ...nightsStep(job, tier, 'save'),
   ...summaryStep(job, resultFolders(job)),
   ...uploadSteps(job, artifact),
 ])}`;
@@ -172,6 +176,24 @@ function dspSteps(job: Job, tier: Tier): readonly string[] {
         `  if: \${{ !cancelled() && steps.installed.outcome == 'success'${inFirstShard} }}`,
       ];
     }),
+  ];
+}
+
+/** A cache is never replaced, so each attempt saves a new one, and restores the latest. */
+function nightsStep(job: Job, tier: Tier, action: 'restore' | 'save'): readonly string[] {
+  if (tier === 'quick' || !searches(job)) return [];
+  const part = hasShards(job) ? '${{ matrix.shard }}-' : '';
+  const prefix = `dsp-nights-${job.folder.replaceAll(/\W/g, '_')}-${part}`;
+  return [
+    ...(action === 'restore'
+      ? ['# The search begins with what earlier nights have not tried.']
+      : []),
+    `- uses: actions/cache/${action}@v5`,
+    ...(action === 'save' ? ['  if: always()'] : []),
+    '  with:',
+    `    path: ${yamlPattern(job.folder, nightsFolder)}`,
+    `    key: ${prefix}\${{ github.run_id }}-\${{ github.run_attempt }}`,
+    ...(action === 'restore' ? [`    restore-keys: ${prefix}`] : []),
   ];
 }
 

@@ -10,9 +10,11 @@ import {
   indented,
   type Job,
   jobName,
+  nightsFolder,
   packCommand,
   resultFolders,
   scalar,
+  searches,
   seedVariable,
   shardCount,
   type Tier,
@@ -97,8 +99,19 @@ ${jobName(job.folder, 'dsp-nightly')}:
   rules:
     - if: ${isNightly}
 ${hasShards(job) ? `  parallel: ${shardCount}\n` : ''}  timeout: ${timeoutMinutes(job, 'nightly')}m
-  script:
+${searches(job) ? nightsCache(job) : ''}  script:
 ${script([...seedLines, ...dspLines(job, 'nightly')])}`;
+
+/** The name of a parallel job has its index. By default, a failed job saves no cache. */
+const nightsCache = ({
+  folder,
+}: Job): string => `  # The search begins with what earlier nights have not tried.
+  cache:
+    key: $CI_JOB_NAME_SLUG
+    when: always
+    paths:
+      - ${yamlPattern(folder, nightsFolder)}
+`;
 
 const unpackShards =
   'for file in dsp-results-*.tgz; do mkdir -p "dsp-shards/$file" && tar -xzf "$file" -C "dsp-shards/$file"; done';

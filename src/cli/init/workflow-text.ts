@@ -20,6 +20,8 @@ export interface CiCommand {
   readonly why: string;
   /** The nightly shards divide it. Any other command runs whole, in the first shard. */
   readonly isSharded: boolean;
+  /** At night it has a budget, and records what it has tried for the next night. */
+  readonly searches?: true;
 }
 
 export interface Job {
@@ -41,6 +43,10 @@ export const seedVariable = 'NIGHTLY_SEED';
 
 export const hasShards = ({ commands }: Job): boolean =>
   commands.some(({ isSharded }) => isSharded);
+
+export const searches = ({ commands }: Job): boolean => commands.some((each) => each.searches);
+
+export const nightsFolder = 'results/nights';
 
 /** Only the merge can tell whether a sweep is complete. A campaign's shard is judged alone. */
 export const hasMerge = ({ commands }: Job): boolean =>

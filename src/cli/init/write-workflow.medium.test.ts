@@ -147,7 +147,8 @@ const quick = ['explore', 'test'].map(
 
 const nightly = (seed: string, shard: number): string[] => [
   ...(shard === 1 ? [`explore --workload all --seed ${seed} --retry-unknown --out results`] : []),
-  `test --workload all --seed ${seed} --shard ${shard}/4 --retry-unknown --out results`,
+  `test --workload all --budget-seconds 3600 --seed ${seed} --shard ${shard}/4` +
+    ' --retry-unknown --out results',
 ];
 
 interface GithubWorkflow {
@@ -312,7 +313,15 @@ test('the workflow of a member of a workspace is in the root, and names its fold
     },
   ];
   expect(read(file)).toMatchObject({ name: 'dsp js/apps/api', jobs: { dsp: { steps } } });
-  expect(read(nightly)).toMatchObject({ jobs: { shard: { steps } } });
+  const cache = (action: string): object => ({
+    uses: `actions/cache/${action}@v5`,
+    with: { path: 'js/apps/api/results/nights' },
+  });
+  // The cache is saved once its files belong to the runner's user again.
+  const cached = (steps as object[])
+    .toSpliced(-3, 0, cache('save'))
+    .toSpliced(-7, 0, cache('restore'));
+  expect(read(nightly)).toMatchObject({ jobs: { shard: { steps: cached } } });
   const merging = ['pnpm exec dsp merge', 'summary.md'].map((text): unknown =>
     expect.objectContaining({ run: expect.stringContaining(text), ...inMember }),
   );
