@@ -29,6 +29,7 @@ const notOfNodes =
 /** A change there is not a bug of the system, or makes its traces lie. */
 const observation = /\b(trace|log|always|sometimes|reachable|unreachable|failpoint)\(/;
 
+/** A `size` of `Infinity` gives all mutants of the demo systems, in the order of the seed. */
 export async function drawMutants(root: string, size: number, seed: string): Promise<Mutant[]> {
   const systems = 'replicated-log,paxos,quorum-store,gossip,partitioned-store';
   const ofNodes = globSync(`nodes/{${systems},kit,patterns/*}/*.ts`, { cwd: root }).filter(
@@ -40,6 +41,7 @@ export async function drawMutants(root: string, size: number, seed: string): Pro
   const rank = ({ id }: Mutant): number => hash32(`${seed}/${id}`);
   const sample = async (files: readonly string[], count: number): Promise<Mutant[]> =>
     (await mutantsIn(root, files)).toSorted((a, b) => rank(a) - rank(b)).slice(0, count);
+  if (size === Infinity) return sample(ofNodes, size);
   const services = Math.round(size * galleryShare);
   return [...(await sample(ofNodes, size - services)), ...(await sample(ofGallery, services))];
 }

@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { temporaryFolder } from '../../src/runtimes/leftovers/temporary-folder.ts';
 import { campaignOn, isValid } from './campaign.ts';
-import { copyCheckout } from './copy.ts';
+import { copyCheckout, linkGallery } from './copy.ts';
 import { drawMutants } from './draw.ts';
 
 const { values: flags } = parseArgs({
@@ -33,6 +33,7 @@ console.log(`${found} of ${mutants.length} mutants found within ${flags.seconds}
 async function work(): Promise<void> {
   using copy = temporaryFolder();
   copyCheckout(checkout, copy.path);
+  linkGallery(copy.path);
   for (const { mutated, target, ...mutant } of waiting) {
     const path = join(copy.path, mutant.file);
     const correct = readFileSync(path);
