@@ -1,6 +1,6 @@
 /**
  * Spends the time after the first round of a sweep (ADR 54). Its lanes take the remaining steps,
- * then the examination of new findings, and otherwise the draw with the least tested pairs.
+ * then the examination of new findings, and otherwise the draw that is newest for its cost.
  */
 import { rmSync } from 'node:fs';
 import { messageOf } from '../../core/errors.ts';
@@ -23,6 +23,7 @@ import type { FailurePolicy } from '../policy.ts';
 import { workThrough } from '../pool.ts';
 import type { IsFree } from '../variation.ts';
 import { type Choice, choicesOf, choiceText, type Draw, tryPlanOfDraw } from './choice.ts';
+import { costOf } from './cost.ts';
 import { Coverage } from './coverage.ts';
 import { drawOne, drawsMix } from './draw.ts';
 import { examine } from './examine.ts';
@@ -224,17 +225,19 @@ export class Search {
     for (let count = 0; count < invalidDrawsMax; count++) {
       const random = this.#random.fork(`${this.#draws}/${count}`);
       const isMix = drawsMix(this.#space, this.#random.fork(`kind/${this.#draws}/${count >> 4}`));
-      const candidates = Array.from({ length: candidatesPerDraw }, () =>
-        drawOne(this.#space, isMix, random).filter((choice) => !this.#problems.isRefused(choice)),
-      ).toSorted((a, b) => this.#coverage.noveltyOf(b) - this.#coverage.noveltyOf(a));
       const seed = `${this.#first.plan.seed}-${random.integer(1, 999_999)}`;
-      for (const draw of candidates) {
-        const plan = tryPlanOfDraw(this.#space, draw, seed);
-        if (plan === undefined) continue;
-        this.#draws += 1;
-        this.#coverage.noteAttempt(draw);
-        return async (lane) => void (await this.#runDraw(plan, draw, lane));
-      }
+      const [best] = Array.from({ length: candidatesPerDraw }, () =>
+        drawOne(this.#space, isMix, random).filter((choice) => !this.#problems.isRefused(choice)),
+      )
+        .flatMap((draw) => {
+          const plan = tryPlanOfDraw(this.#space, draw, seed);
+          return plan ? [{ draw, plan, worth: this.#coverage.noveltyOf(draw) / costOf(plan) }] : [];
+        })
+        .toSorted((a, b) => b.worth - a.worth);
+      if (best === undefined) continue;
+      this.#draws += 1;
+      this.#coverage.noteAttempt(best.draw);
+      return async (lane) => void (await this.#runDraw(best.plan, best.draw, lane));
     }
     this.#problems.add('the search ended early, because no draw suits this system');
     this.#hasNoDraw = true;
