@@ -6,7 +6,7 @@ import { el } from './dom.ts';
 export function searchPanel({ coverage, findings, problems }: SearchView): HTMLElement {
   return el(
     'div',
-    { class: 'search' },
+    { class: 'commands' },
     el('p', {}, el('strong', {}, 'Search: '), `${coverage}.`),
     ...findings.flatMap(({ summary, needs, command }) => [
       el('p', {}, el('strong', {}, 'Found: '), `${summary} (${needs})`),
