@@ -1,7 +1,8 @@
 /**
  * Compares a search with repeated sweeps and with a campaign: `npm run bench:search -- [FLAGS]`.
  * Each gets the same CPU time for each mutant of the simulated Raft store that `--depth first` does
- * not find. docs/internals/benchmarks.md has the method.
+ * not find. A hash splits the mutants: tune on `--half tune`, and report `--half report`.
+ * `--sample` is the number of mutants, `--seconds` the CPU time, and `--jobs` how many run at once.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,6 +24,8 @@ const { values: flags } = parseArgs({
 const halves = ['tune', 'report'];
 if (!halves.includes(flags.half)) throw new Error(`--half is one of ${halves.join(', ')}`);
 const cpuSeconds = Number(flags.seconds);
+/** Only a mutant that loops for ever needs so long, and it then counts as found. */
+const firstRoundSecondsMax = 300;
 const checkout = join(import.meta.dirname, '../..');
 
 const isInHalf = ({ id }: Mutant): boolean =>
@@ -49,7 +52,7 @@ async function work(): Promise<void> {
     const path = join(copy.path, file);
     const correct = readFileSync(path);
     writeFileSync(path, mutated());
-    const first = await runMethod(copy.path, firstRound, cpuSeconds);
+    const first = await runMethod(copy.path, firstRound, firstRoundSecondsMax);
     const results: Record<string, unknown> = { [firstRound.name]: first };
     if (first.hasPassed) survivors += 1;
     for (const method of first.hasPassed ? methods : []) {
