@@ -4,7 +4,7 @@
  */
 import type { Finding } from '../core/findings/verdict.ts';
 import type { Plan } from '../core/model/plan.ts';
-import { searchPartOf } from '../core/model/search.ts';
+import { searchPartOf } from '../core/model/search-part.ts';
 import { type Definitions, definitionsFor } from '../run/plan/definitions.ts';
 import { isOldSweep, oldSweepNote, replayablePlan } from '../run/plan/old-sweep.ts';
 import { checkPlan } from '../run/plan/plan.ts';

@@ -1,5 +1,5 @@
 /** Executes a plan on a cluster, and appends the history to the run's folder as it happens. */
-import { searchPartOf } from '../core/model/search.ts';
+import { searchPartOf } from '../core/model/search-part.ts';
 import { join } from 'node:path';
 import { harnessError } from '../core/errors.ts';
 import { phaseProcess } from '../core/history/entry.ts';

@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
-import { searchPartOf } from '../../core/model/search.ts';
+import { searchPartOf } from '../../core/model/search-part.ts';
 import { withTimeLimit } from '../../run/plan/sweep-settings.ts';
 import { memoryMegabytesOf } from '../runtime.ts';
 import { type ShardSource, shardSecondsMax, type ShardWork } from '../shards/shard-source.ts';

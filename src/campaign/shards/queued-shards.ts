@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import { DspError, environmentError, usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { searchPartOf } from '../../core/model/search.ts';
+import { searchPartOf } from '../../core/model/search-part.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { versions } from '../../run/versions.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';

@@ -1,5 +1,4 @@
 /** What `dsp sweep --budget-seconds` has done after its first round (ADR 54). */
-import type { Plan } from './plan.ts';
 
 export interface SearchResult {
   readonly budgetSeconds: number;
@@ -42,7 +41,3 @@ export interface SearchFinding {
   /** Of further runs of `command`. Absent if it is known, or no time was left. */
   readonly rate?: { readonly failures: number; readonly runs: number };
 }
-
-/** Undefined unless a search has added this run to its first round. */
-export const searchPartOf = ({ sweep }: Pick<Plan, 'sweep'>): 'steps' | 'draw' | undefined =>
-  sweep?.search;

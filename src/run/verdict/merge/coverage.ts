@@ -4,7 +4,7 @@ import type { StepResult } from '../../../core/findings/sweep-table.ts';
 import { unfinishedCheck } from '../../../core/findings/unfinished-check.ts';
 import type { CheckResult } from '../../../core/findings/verdict.ts';
 import type { Plan } from '../../../core/model/plan.ts';
-import { searchPartOf } from '../../../core/model/search.ts';
+import { searchPartOf } from '../../../core/model/search-part.ts';
 import { partCountOf, shardOf } from '../../../core/model/shard.ts';
 import { triesOf } from '../../../core/model/sweep-tries.ts';
 import { sweepName } from '../../../core/model/sweep.ts';

@@ -8,7 +8,7 @@ import { present } from '../../../core/data/present.ts';
 import { distinctFindings, identityOf } from '../../../core/findings/distinct-findings.ts';
 import { combine } from '../../../core/findings/verdict.ts';
 import type { Plan } from '../../../core/model/plan.ts';
-import { searchPartOf } from '../../../core/model/search.ts';
+import { searchPartOf } from '../../../core/model/search-part.ts';
 import { shardOf } from '../../../core/model/shard.ts';
 import type { JudgedCluster } from '../../../store/clusters.ts';
 import type { ClusterSummary, VerdictFile } from '../../../store/verdict-file.ts';

@@ -4,7 +4,8 @@
  */
 import type { StepResult } from '../../../core/findings/sweep-table.ts';
 import { type Finding, isVacuous, isWarning } from '../../../core/findings/verdict.ts';
-import { searchPartOf, type SearchResult } from '../../../core/model/search.ts';
+import { searchPartOf } from '../../../core/model/search-part.ts';
+import type { SearchResult } from '../../../core/model/search.ts';
 import { sweepName } from '../../../core/model/sweep.ts';
 import type { JudgedCluster } from '../../../store/clusters.ts';
 import type { VerdictFile } from '../../../store/verdict-file.ts';
