@@ -96,9 +96,8 @@ function chainsOf(clusters: readonly JudgedCluster[]): JudgedCluster[][] {
 }
 
 function whyChainUnfinished(plan: Plan, chain: readonly JudgedCluster[]): Gap | undefined {
-  const verdicts = chain.map(({ verdict }) => verdict);
-  const { sweepFacts, interrupted, shard } = verdicts.at(-1)!;
-  const steps = triedSteps(mergeSteps(verdicts))
+  const { sweepFacts, interrupted, shard } = chain.at(-1)!.verdict;
+  const steps = triedSteps(mergeSteps(chain))
     // A try that has missed is replaced by another.
     .filter(({ outcome }) => outcome !== 'hit-nothing' || triesOf(plan) === undefined)
     // While a job replaces its cluster, others take the steps that it had left.

@@ -36,7 +36,7 @@ export function mergeVerdicts(plan: Plan, unnumbered: readonly JudgedCluster[]):
   const clusters = searchPartOf(plan) ? judged : asAdditions(judged);
   const verdicts = clusters.map(({ verdict }) => verdict);
   const { format, version, seed, replay, recheck, phases, versions, shard, build } = verdicts[0]!;
-  const sweep = mergeSteps(verdicts);
+  const sweep = mergeSteps(clusters);
   const checks = mergeChecks(plan, clusters, sweep);
   const totals = mergeTotals(clusters.flatMap((each) => (isBranch(each.plan) ? [] : each.verdict)));
   const deciding = decidingChecks(plan, checks, totals.counts);

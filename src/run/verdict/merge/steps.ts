@@ -1,6 +1,7 @@
 /** One table from the steps of several clusters. */
 import { statusOf } from '../../../core/findings/sweep-account.ts';
-import { isCalm, type StepResult } from '../../../core/findings/sweep-table.ts';
+import type { StepResult } from '../../../core/findings/sweep-table.ts';
+import { searchPartOf } from '../../../core/model/search-part.ts';
 import type { JudgedCluster } from '../../../store/clusters.ts';
 import type { VerdictFile } from '../../../store/verdict-file.ts';
 import { sumOfTries } from './tries.ts';
@@ -18,18 +19,20 @@ const passingOutcomes = new Set(['passed', 'warning']);
 const precedence = ['violation', 'undecided', 'cut-off', 'warning', 'passed', 'hit-nothing'];
 
 /** The steps that ran, then those that no cluster got to, and those that none could try. */
-export function mergeSteps(verdicts: readonly VerdictFile[]): StepResult[] {
-  const tables = verdicts.map(({ sweep = [] }) => sweep);
-  const all = tables.flat();
+export function mergeSteps(clusters: readonly JudgedCluster[]): StepResult[] {
+  const all = clusters.flatMap(({ verdict }) => verdict.sweep ?? []);
   const ran = Map.groupBy(all.filter(hasRun), ({ id }) => id);
   const others = all.filter(({ id }) => !ran.has(id));
   // The last cluster that planned a step knows why it did not run.
   const due = new Map(
     others.filter(({ outcome }) => outcome !== 'not-tried').map((step) => [step.id, step]),
   );
+  // The later runs of a search list only the steps that they add to its first round.
+  const fullTables = clusters
+    .filter(({ plan }) => searchPartOf(plan) === searchPartOf(clusters[0]!.plan))
+    .map(({ verdict }) => verdict.sweep ?? []);
   // A short-lived cluster may have made no long write, although others have.
-  const isInAll = (id: string) =>
-    tables.every((table) => isAddition(table) || table.some((step) => step.id === id));
+  const isInAll = (id: string) => fullTables.every((table) => table.some((step) => step.id === id));
   const untried = new Map(
     others
       .filter(({ steps }) => steps === undefined || steps.length === 0)
@@ -40,15 +43,9 @@ export function mergeSteps(verdicts: readonly VerdictFile[]): StepResult[] {
   return [...planned, ...omittedSteps(all, planned), ...untried.values()];
 }
 
-/** The run of a search lists only what it adds, and so says nothing about blind spots. */
-const isAddition = (table: readonly StepResult[]): boolean =>
-  table.every(({ outcome }) => outcome === 'violation') || !table.some(isCalm);
-
 /** A row for each step and workload, since a step may fail in one and keep a promise in another. */
 export const stepsOfEachWorkload = (clusters: readonly JudgedCluster[]): StepResult[] =>
-  [...Map.groupBy(clusters, ({ plan }) => plan.workload).values()].flatMap((same) =>
-    mergeSteps(same.map(({ verdict }) => verdict)),
-  );
+  [...Map.groupBy(clusters, ({ plan }) => plan.workload).values()].flatMap(mergeSteps);
 
 /** Clusters may leave out different steps. Lists each once, unless it was planned. */
 function omittedSteps(rows: readonly StepResult[], planned: readonly StepResult[]): StepResult[] {
