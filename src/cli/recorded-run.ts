@@ -2,7 +2,7 @@
  * Loads a run that is to be repeated: its folder, its plan, and the definitions that the plan
  * needs.
  */
-import type { Finding } from '../core/findings/verdict.ts';
+import { chooseFinding } from '../campaign/shrink/choose-finding.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { searchPartOf } from '../core/model/search-part.ts';
 import { type Definitions, definitionsFor } from '../run/plan/definitions.ts';
@@ -47,16 +47,21 @@ export async function recordedRun(
 }
 
 /**
- * A search finds its violations in runs with their own settings. Resolves to the run that has this
- * one, or else to `whole`.
+ * A search finds its violations in runs with their own settings. Resolves to the run that has the
+ * `wanted` one, and to a value of `--finding` that selects it there. For a run that is not
+ * a search, it resolves to `whole` and `wanted`.
  */
 export async function runOfFinding(
   whole: RecordedRun,
-  choose: (findings: readonly Finding[]) => Finding | undefined,
+  wanted: string | undefined,
   flags: ParsedFlags,
-): Promise<RecordedRun> {
+): Promise<{ run: RecordedRun; finding: string | undefined }> {
+  const unchanged = { run: whole, finding: wanted };
   const verdict = hasVerdict(whole.folder) ? readVerdict(whole.folder) : undefined;
-  if (verdict?.search === undefined || verdict.verdict !== 'invalid') return whole;
-  const folder = clusterFolder(whole.folder, choose(verdict.findings)?.cluster);
-  return searchPartOf(readOwnPlan(folder)) ? recordedRun(folder, whole.folder, flags) : whole;
+  if (verdict?.search === undefined || verdict.verdict !== 'invalid') return unchanged;
+  const { cluster, title, type } = chooseFinding(verdict.findings, wanted ?? '1');
+  const folder = clusterFolder(whole.folder, cluster);
+  if (searchPartOf(readOwnPlan(folder)) === undefined) return unchanged;
+  // The finding has a different number in that run.
+  return { run: await recordedRun(folder, whole.folder, flags), finding: title || type };
 }

@@ -51,13 +51,7 @@ export function readNights(path: string, system: string): Nights & { readonly no
     if (!stats.isFile() || stats.size > fileBytesMax) return afresh(`${path} is not dsp's file`);
     const file = parseJson(decodeText(readFileSync(path)), schema, path);
     if (file.system !== system) return afresh(`${path} is of the system ${file.system}`);
-    const pairs = file.counts.flatMap((row, one) =>
-      row
-        .split('')
-        .map((digit, other) => [pairKey(file.choices[one]!, file.choices[other]!), +digit] as const)
-        .filter(([, times]) => times > 0),
-    );
-    return { nights: file.nights, steps: file.steps, pairs: new Map(pairs) };
+    return { nights: file.nights, steps: file.steps, pairs: decodePairs(file) };
   } catch (thrown) {
     return afresh(messageOf(thrown));
   }
@@ -67,12 +61,29 @@ export function readNights(path: string, system: string): Nights & { readonly no
 export function addNight(path: string, system: string, night: Omit<Nights, 'nights'>): void {
   const { nights, pairs } = readNights(path, system);
   addCounts(pairs, night.pairs);
-  const totals: PairCounts = new Map();
+  const header = { format: 'dsp-nights', version: 1, system, nights: nights + 1 };
+  const file = { ...header, steps: night.steps, ...encodePairs(pairs) };
+  const partial = `${path}.${process.pid}.tmp`;
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(partial, `${JSON.stringify(file, null, 1)}\n`);
+  renameSync(partial, path);
+}
+
+type EncodedPairs = Pick<z.infer<typeof schema>, 'choices' | 'counts'>;
+
+function decodePairs({ choices, counts }: EncodedPairs): PairCounts {
+  const pairs: PairCounts = new Map();
+  for (const [row, digits] of counts.entries())
+    for (const [column, digit] of digits.split('').entries())
+      if (digit !== '0') pairs.set(pairKey(choices[row]!, choices[column]!), Number(digit));
+  return pairs;
+}
+
+function encodePairs(pairs: PairCounts): EncodedPairs {
+  const totals = new Map<string, number>();
   for (const [pair, times] of pairs)
-    addCounts(
-      totals,
-      (JSON.parse(pair) as string[]).map((name) => [name, times]),
-    );
+    for (const name of JSON.parse(pair) as string[])
+      totals.set(name, (totals.get(name) ?? 0) + times);
   const choices = [...totals.keys()]
     .toSorted((a, b) => totals.get(b)! - totals.get(a)!)
     .slice(0, choicesMax);
@@ -83,10 +94,5 @@ export function addNight(path: string, system: string, night: Omit<Nights, 'nigh
       .join('')
       .replace(/0+$/, ''),
   );
-  const { steps } = night;
-  const file = { format: 'dsp-nights', version: 1, system, nights: nights + 1 };
-  const partial = `${path}.${process.pid}.tmp`;
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(partial, `${JSON.stringify({ ...file, steps, choices, counts }, null, 1)}\n`);
-  renameSync(partial, path);
+  return { choices, counts };
 }

@@ -43,7 +43,7 @@ export class Replay extends DspCommand {
     const { replayRecordedRun: replay } = await import('../replaying.ts');
     const { search, json, details, quiet, verbose } = flags;
     const whole = await recordedRun(args.run ?? runDefault, out, flags);
-    const recorded = await runOfFinding(whole, ([leading]) => leading, flags);
-    return replay(recorded, { times, out, search, json, details, quiet, verbose });
+    const { run } = await runOfFinding(whole, undefined, flags);
+    return replay(run, { times, out, search, json, details, quiet, verbose });
   }
 }

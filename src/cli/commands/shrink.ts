@@ -1,6 +1,5 @@
 /** `dsp shrink`: finds a smaller run that fails like a recorded one. */
 import { Flags } from '@oclif/core';
-import type { Finding } from '../../core/findings/verdict.ts';
 import { DspCommand } from '../command.ts';
 import { detailsFlag } from '../details-flag.ts';
 import { positiveNumber } from '../numbers.ts';
@@ -60,25 +59,9 @@ export class Shrink extends DspCommand {
     const out = await resultsFolder(flags);
     const { recordedRun, runOfFinding } = await import('../recorded-run.ts');
     const { shrinkRecorded } = await import('../shrinking.ts');
-    const { json, details, quiet, finding } = flags;
-    const { chooseFinding } = await import('../../campaign/shrink/choose-finding.ts');
+    const { json, details, quiet } = flags;
     const whole = await recordedRun(args.run ?? runDefault, out, flags);
-    let chosen: Finding | undefined;
-    const recorded = await runOfFinding(
-      whole,
-      (findings) => (chosen = chooseFinding(findings, finding ?? '1')),
-      flags,
-    );
-    return shrinkRecorded(recorded, {
-      budgetSeconds,
-      trials,
-      // Its number is another in the run that has it.
-      finding: recorded === whole ? finding : chosen!.title || chosen!.type,
-      jobs,
-      out,
-      json,
-      details,
-      quiet,
-    });
+    const { run, finding } = await runOfFinding(whole, flags.finding, flags);
+    return shrinkRecorded(run, { budgetSeconds, trials, finding, jobs, out, json, details, quiet });
   }
 }

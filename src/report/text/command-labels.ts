@@ -9,7 +9,7 @@ import { signatureOf } from '../../core/findings/finding-title.ts';
 import { stepCommand } from '../../core/findings/sweep-table.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { binFlagOf } from '../../core/text/bin-flag.ts';
-import { needsText, searchCommandOf, searchFindingFor } from '../wording/search-text.ts';
+import { needsClause, searchCommandOf, searchFindingFor } from '../wording/search-text.ts';
 import type { JudgedRun } from './judged-run.ts';
 
 /** An exploration forces its order of events, and has seen each of its findings twice. */
@@ -30,8 +30,7 @@ export function findingCommands(
     return { repeat: command, measured: `it ${rate}` };
   const found = searchFindingFor(verdict.search, finding);
   const drawn = found && searchCommandOf(found);
-  if (drawn && found.rate?.failures)
-    return { repeat: drawn, measured: `it ${needsText(found).replace(/^seen/, 'was seen')}` };
+  if (drawn && found.rate?.failures) return { repeat: drawn, measured: `it ${needsClause(found)}` };
   if (drawn) return { [runLabel(plan)]: drawn };
   const step = stepCommand(verdict.sweep, finding);
   if (step === undefined || step === verdict.replay) return whole;

@@ -1,6 +1,6 @@
 /** The result of a search, for terminals and for Markdown. */
 import type { VerdictFile } from '../../store/verdict-file.ts';
-import { needsText, searchCommandOf, searchText } from '../wording/search-text.ts';
+import { needsClause, needsText, searchCommandOf, searchText } from '../wording/search-text.ts';
 import { codeBlock, markdownLine } from './markdown.ts';
 
 type Row = readonly [label: string, text: string];
@@ -26,9 +26,7 @@ export function searchMarkdown({ search }: VerdictFile): string[] {
     markdownLine(`Search: ${searchText(search)}.`),
     ...search.findings.flatMap((finding) => {
       const command = searchCommandOf(finding);
-      const line = markdownLine(
-        `Found: ${finding.summary}. It ${needsText(finding).replace(/^seen/, 'was seen')}.`,
-      );
+      const line = markdownLine(`Found: ${finding.summary}. It ${needsClause(finding)}.`);
       return command === undefined ? [line] : [line, codeBlock(command, 'sh')];
     }),
     ...search.problems.map((text) => markdownLine(`Note: ${text}`)),

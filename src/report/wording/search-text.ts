@@ -25,6 +25,10 @@ export function needsText({ needs, isReduced, rate, runs }: SearchFinding): stri
   return [what, measured, ...(runs > 1 ? [`${runs} runs found it`] : [])].join('; ');
 }
 
+/** The same, to follow "it". */
+export const needsClause = (finding: SearchFinding): string =>
+  needsText(finding).replace(/^seen/, 'was seen');
+
 /** The verdict may come from elsewhere, and users paste the command into a shell. */
 export const searchCommandOf = ({ command }: SearchFinding): string | undefined =>
   command?.startsWith('npx dsp test ') && isPlainCommand(command) ? command : undefined;

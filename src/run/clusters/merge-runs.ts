@@ -41,7 +41,7 @@ export function mergeRuns(
   // One of them may be `latest`, which is about to move.
   const sources = folders.flatMap((each) => clusterFolders(realpathSync(each)));
   const clusters = sources.map((source) => asOneOf(jobs, readCluster(source)));
-  const searches = folders.map((each) => readVerdict(each));
+  const search = searchOfShards(folders.map((each) => readVerdict(each)));
   const whole = divided ?? withoutShard(clusters[0]!.plan);
   const merged = withNewFirst(mergeVerdicts(whole, clusters), isKnown);
   const folder = createRunFolder(outFolder, whole, new Date());
@@ -62,7 +62,6 @@ export function mergeRuns(
   const parts = isWholeSimulation ? (shardOf(first)?.of ?? 1) : partCountOf(whole, first);
   const flag = parts > 1 && replay.startsWith('npx dsp test ') ? ` --jobs ${parts}` : '';
   const joined = { ...relocated(merged, origins, folder), replay: replay + flag, recheck };
-  const search = searchOfShards(searches);
   const verdict = search ? withSearch(joined, search) : joined;
   writeVerdict(folder, verdict);
   return { folder, verdict };

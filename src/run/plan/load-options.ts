@@ -6,7 +6,6 @@ import type { Workload } from '../../core/seams/workload.ts';
 import { bindCalls } from '../clients/session-calls.ts';
 import { wireOptions } from './wire-options.ts';
 
-export { loadKeys };
 export const valueBytes = 'load.value-bytes';
 export const readOnlyPhases = 'load.read-only-phases';
 
