@@ -23,6 +23,7 @@ import { nsPerMs, nsPerSecond } from '../core/time.ts';
 const pollNs = 10 * nsPerMs;
 /** The load makes up for a delay of at most this length, so that no outage ends in a burst. */
 const latenessNsMax = 100 * nsPerMs;
+/** `thinOut` drops at most this many operations in a row before the driver polls again. */
 const skippedMax = 50;
 
 /** An operation that a step or an audit asks for. */

@@ -116,7 +116,8 @@ export class SweepRunner {
       ...(this.#state.turn?.earlier.done ?? []),
       ...inherited.map(({ name }) => name.id),
     ]);
-    // Steps that other runs have passed have taught this one nothing.
+    // A search skips the steps that earlier runs have passed, except those from which this cluster
+    // learns its timings and crash points.
     const mustLearn = resolved.sweep!.continued?.clusters === 0;
     const due = (share?.stepsToRun(steps) ?? steps).filter(
       ({ name, measures, source }) => !covered.has(name.id) || (mustLearn && (measures ?? source)),

@@ -131,7 +131,7 @@ test.each([
   [['sweep', '--budget-seconds', '1h'], /is 1h; it must be a whole number/],
   [['sweep', '--budget-seconds', '60', '--only', 'kill:all'], /cannot be combined with --only/],
   [['sweep', '--budget-seconds', '60', '--time-limit', '9'], /the budget is the time limit/],
-  [['sweep', '--option', 'sweep.mix=kil'], /"kil" is not known here\n.*kill/],
+  [['sweep', '--option', 'sweep.mix=kil'], /unknown value "kil"\n.*kill/],
   [['sweep', '--option', 'sweep.mix-load=idle'], /needs sweep\.mix/],
   [['sweep', '--option', 'load.keys=0'], /load\.keys is "0"/],
   [['test', '--keep-going'], /only a sweep has steps to continue with/],

@@ -18,7 +18,7 @@ export async function executeShard(
   { folder, runSecondsMax: secondsMax, signal, onNote }: ExecuteRunOptions,
 ): Promise<CampaignRow | undefined> {
   const outFolder = join(folder, campaignFiles.runs);
-  // The runs of a search have different seeds.
+  // `run.plan` has the campaign's seed, but each run of a search has its own.
   const task: Task = { mode: 'run', plan: run.cell.plan, shard, outFolder, secondsMax };
   let collision: string | undefined;
   const onEvent = (event: ShardEvent): void => {

@@ -18,7 +18,7 @@ const chances = {
   callShape: 0.3,
   crash: 0.95,
   thirdFault: 0.7,
-  /** Of a further fault, that it is an action if the system has any. */
+  /** The chance that a further fault is an action, if the system has any. */
   action: 0.7,
 };
 const shapeChances: Readonly<Record<string, number>> = { idle: 0.65, surge: 0.15 };

@@ -15,7 +15,7 @@ import type { MeasuredRate } from '../shrink/rate.ts';
 import { choiceText, type Draw } from './choice.ts';
 
 export interface Violation {
-  /** A mix has several faults, so the fault is no part of it. */
+  /** Equal violations have equal keys. It leaves out the fault, because a mix has several. */
   readonly key: string;
   readonly fingerprint: string;
   readonly checker: string;
@@ -70,7 +70,7 @@ export class FindingGroups {
   readonly #groups = new Map<string, FindingGroup>();
   /** By key, the run that shows it. */
   readonly #folders = new Map<string, string>();
-  /** These stay in any case. */
+  /** The folders of the first round and the remaining steps, which are never removed. */
   readonly #held = new Set<string>();
 
   constructor(policy: FailurePolicy | undefined) {

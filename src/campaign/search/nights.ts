@@ -17,7 +17,7 @@ export interface Nights {
   readonly steps: readonly string[];
 }
 
-/** The least tested choices give way, such as the steps of an earlier configuration. */
+/** Beyond this, the least tested choices are dropped, such as steps of an earlier configuration. */
 const choicesMax = 1000;
 const fileBytesMax = 2 ** 22;
 const countMax = 9;
@@ -50,7 +50,7 @@ export function readNights(path: string, system: string): Nights & { readonly no
     const stats = statSync(path);
     if (!stats.isFile() || stats.size > fileBytesMax) return afresh(`${path} is not dsp's file`);
     const file = parseJson(decodeText(readFileSync(path)), schema, path);
-    if (file.system !== system) return afresh(`${path} is of the system ${file.system}`);
+    if (file.system !== system) return afresh(`${path} belongs to the system ${file.system}`);
     return { nights: file.nights, steps: file.steps, pairs: decodePairs(file) };
   } catch (thrown) {
     return afresh(messageOf(thrown));

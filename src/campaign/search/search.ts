@@ -77,9 +77,9 @@ const invalidDrawsMax = 200;
 const drawSecondsMax = 90;
 /** A system with so many different failures needs fixes more than further runs. */
 const groupsMax = 30;
-/** Of all lanes' time. A step's finding already has a command, so it gets less. */
+/** The share of the time for rerunning findings. A step's finding has a command, so it gets less. */
 const examinationShares = { drawn: 0.35, ofStep: 0.1 };
-/** Of the time that is left. The final reads and the checks follow the steps. */
+/** The share of the time left that the remaining steps get. Final reads and checks follow them. */
 const stepsShare = 0.5;
 const lanesPerSweep = 4;
 

@@ -17,7 +17,7 @@ const conflicts = {
   scenario: 'a search chooses its steps; --skip leaves some out',
   tries: 'a search repeats what it finds by itself',
   'time-limit': 'the budget is the time limit',
-  repeat: 'a larger budget tests more than a second one',
+  repeat: 'give a larger budget instead',
   'until-fail': '--stop-on-violation ends a search at its first finding',
   'check-determinism': 'a search runs each finding again by itself',
   keep: 'the command of a finding takes --keep',

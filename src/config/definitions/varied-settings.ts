@@ -1,4 +1,4 @@
-/** Turns a definition's `varied` into options, and passes those on that say how. */
+/** Turns the entries of `varied` that have `pass` into options, and passes them to the servers. */
 import { usageError } from '../../core/errors.ts';
 import type { Program, Role, RoleNode } from '../../core/seams/role.ts';
 import type { System } from '../../core/seams/system.ts';

@@ -1,4 +1,4 @@
-/** Apart from `search.ts`, which the report's page imports without Node's types. */
+/** Separate from `search.ts`, because the report's page imports that and has no Node.js types. */
 import type { Plan } from './plan.ts';
 
 /** Undefined unless a search has added this run to its first round. */

@@ -2,7 +2,7 @@
 import type { Product } from './product.ts';
 import { enabled, setting, variedSettings } from './settings.ts';
 
-/** Only 3.7 has dropped the prefix, and ignores this variable with a warning. */
+/** The compaction batch is experimental before etcd 3.7, which ignores the prefixed variable. */
 const etcdVariable = (name: string): string =>
   `ETCD_${name.startsWith('compaction') ? 'EXPERIMENTAL_' : ''}${name.toUpperCase().replaceAll('-', '_')}={}`;
 

@@ -33,5 +33,5 @@ export function validateMix({ options }: Plan, resolved: ResolvedPlan): void {
 function requireAmong(option: string, words: readonly string[], valid: readonly string[]): void {
   const wrong = words.find((word) => !valid.includes(word));
   if (wrong !== undefined)
-    throw usageError(`option ${option}: "${wrong}" is not known here`, nearestHint(wrong, valid));
+    throw usageError(`option ${option}: unknown value "${wrong}"`, nearestHint(wrong, valid));
 }

@@ -52,7 +52,7 @@ export const stormStep: StepDefinition = {
       faults: [{ family: 'kill', target: 'any', role: undefined }],
       optionalFaults: [...stormStep.nemeses, ...storm.actions, ...ofMix],
       condition: mix
-        ? `each of these hits something: ${mix.faults.join(', ')}`
+        ? `each of these faults takes effect: ${mix.faults.join(', ')}`
         : 'a node crashes repeatedly, and nodes crash during another fault',
       obstacle: why === skippedByOption ? { cause: 'skipped', why } : impossible(why),
       seconds: stormSecondsOf(system.plan.options, system.resolved.runtime.isVirtual) ?? 25,
