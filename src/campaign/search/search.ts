@@ -77,7 +77,7 @@ const invalidDrawsMax = 200;
 const drawSecondsMax = 90;
 /** A system with so many different failures needs fixes more than further runs. */
 const groupsMax = 30;
-/** The share of the time for rerunning findings. A step's finding has a command, so it gets less. */
+/** The share of the time for reruns. A step's finding already has a command, so it gets less. */
 const examinationShares = { drawn: 0.35, ofStep: 0.1 };
 /** The share of the time left that the remaining steps get. Final reads and checks follow them. */
 const stepsShare = 0.5;

@@ -2,7 +2,6 @@
  * What the runs of a search may draw: a campaign's variation, taken to its extremes, and the steps
  * and faults that the first round has shown to be possible on this system and host.
  */
-import { loadKeys } from '../../../workloads/objects.ts';
 import { stepIdsOf } from '../../core/findings/sweep-account.ts';
 import { isCalm } from '../../core/findings/sweep-table.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -16,7 +15,7 @@ import {
 } from '../../core/model/storm-mix.ts';
 import { planForWorkload } from '../../run/clusters/further-workloads.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
-import { valueBytes } from '../../run/plan/load-options.ts';
+import { loadKeys, valueBytes } from '../../run/plan/load-options.ts';
 import { resolvePlan } from '../../run/plan/plan.ts';
 import { sweepWorkloads } from '../../run/plan/sweep-settings.ts';
 import { mixActionsOf } from '../../run/plan/validate-mix.ts';

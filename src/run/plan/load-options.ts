@@ -6,6 +6,8 @@ import type { Workload } from '../../core/seams/workload.ts';
 import { bindCalls } from '../clients/session-calls.ts';
 import { wireOptions } from './wire-options.ts';
 
+// The workloads own this name, and the layers above this one may not import them.
+export { loadKeys };
 export const valueBytes = 'load.value-bytes';
 export const readOnlyPhases = 'load.read-only-phases';
 
