@@ -55,6 +55,7 @@ test('a correct store passes, and its nights add up', { timeout }, async () => {
   expect(output).toContain('the search starts afresh');
   expect(search).toMatchObject({ nights: 1, findings: [] });
   expect(search!.problems.filter((text) => text.includes('lacks the engine'))).toHaveLength(1);
+  expect(search!.problems.at(-1)).toContain('cannot verify that the servers applied');
   // No passed run is kept.
   expect(clusters).toHaveLength(1);
   expect(readdirSync(join(latest(), '..'))).toHaveLength(1);
@@ -84,6 +85,15 @@ test('a known finding passes the gate, and shards merge their searches', { timeo
 test('a budget that ends in the first round says what that needs', { timeout }, async () => {
   const output = await run('sweep --seed 1 --budget-seconds 25', 2);
   expect(output).toMatch(/unknown.*--budget-seconds 25 is too short for the first round, which/);
+});
+
+test('an interrupted search says so in its result', { timeout }, async () => {
+  const command = `sweep ${brief} --budget-seconds 300 --out ${out}`.split(' ');
+  const dsp = execa(process.execPath, [launcher, ...command], { cwd: project, reject: false });
+  for await (const line of dsp.iterable({ from: 'stderr' }))
+    if (line.includes('the search starts afresh')) dsp.kill('SIGINT');
+  expect((await dsp).exitCode).toBe(130);
+  expect(readVerdict(latest()).search!.problems[0]).toMatch(/interrupted after \d+ s/);
 });
 
 test.runIf(hasRedis)('the workers of a queue make the runs', { timeout }, async () => {

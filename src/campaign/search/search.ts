@@ -326,7 +326,7 @@ export class Search {
         pairs: this.#coverage.among(choices),
         nights: this.#earlier.nights + 1,
         findings: certain.map(searchFindingOf),
-        problems: [...doubts, ...this.#problems.lines()],
+        problems: [...doubts, ...this.#problems.lines(), settingsNote(this.#space)],
       },
     };
   }
@@ -336,6 +336,12 @@ const hasStarted = ({ phases }: VerdictFile): boolean => phases.some(({ name }) 
 
 const kindOf = ({ verdict, reason, errorCode }: VerdictFile): string =>
   `${verdict} ${reason ?? errorCode}`;
+
+/** A bug that needs a setting passes if the setting is undeclared, or if the server ignores it. */
+const settingsNote = ({ settings }: SearchSpace): string =>
+  settings.length === 0
+    ? "no server setting was varied; declare some in the system's varied"
+    : 'dsp cannot verify that the servers applied the drawn settings; check a new one in their logs';
 
 function doubtText({ violations, rate }: FindingGroup, folder: string): string {
   const again = rate ? `and not in ${rate.runs} further ones` : 'with no time to run it again';

@@ -69,7 +69,13 @@ export const searching =
       ...lanes,
     });
     if (interruption.now.aborted) return { result: undefined, interruptedBy: interruption.status };
-    const summary = { budgetSeconds, ...search.result };
+    const interrupted = `the search was interrupted after ${Math.round(process.uptime())} s`;
+    const problems = search.result.problems;
+    const summary = {
+      budgetSeconds,
+      ...search.result,
+      problems: interruption.status === undefined ? problems : [interrupted, ...problems],
+    };
     const merged = merge(plan, result, search.folders, summary, { ...options, ...settings });
     return { ...first, result: merged, interruptedBy: interruption.status };
   };
