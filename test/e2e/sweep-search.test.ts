@@ -1,5 +1,5 @@
 /** `dsp sweep --budget-seconds`, on a store whose bug needs a setting that is not the default. */
-import { readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
@@ -87,13 +87,17 @@ test('a budget that ends in the first round says what that needs', { timeout }, 
   expect(output).toMatch(/unknown.*--budget-seconds 25 is too short for the first round, which/);
 });
 
-test('an interrupted search says so in its result', { timeout }, async () => {
+test('an interrupted search says so, and leaves no lock of a worker', { timeout }, async () => {
   const command = `sweep ${brief} --budget-seconds 300 --out ${out}`.split(' ');
-  const dsp = execa(process.execPath, [launcher, ...command], { cwd: project, reject: false });
+  const temporary = isolatedFolder();
+  onTestFinished(temporary.remove);
+  const options = { cwd: project, env: { TMPDIR: temporary.folder }, reject: false };
+  const dsp = execa(process.execPath, [launcher, ...command], options);
   for await (const line of dsp.iterable({ from: 'stderr' }))
-    if (line.includes('the search starts afresh')) dsp.kill('SIGINT');
+    if (line.includes('lacks the engine')) dsp.kill('SIGINT');
   expect((await dsp).exitCode).toBe(130);
   expect(readVerdict(latest()).search!.problems[0]).toMatch(/interrupted after \d+ s/);
+  expect(globSync('*/lock+*', { cwd: temporary.folder })).toEqual([]);
 });
 
 test.runIf(hasRedis)('the workers of a queue make the runs', { timeout }, async () => {

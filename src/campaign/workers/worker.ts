@@ -9,6 +9,7 @@
 import { harnessError } from '../../core/errors.ts';
 import { type ChildHandle, startChild, timerMsMax } from '../../judge/child.ts';
 import type { Assignment, WorkRequest } from '../../run/shards/job.ts';
+import { removeLeftoverLocks } from '../../runtimes/leftovers/leftovers.ts';
 import { snapshotFolder } from '../../runtimes/leftovers/snapshot-folder.ts';
 import type {
   FromWorker,
@@ -91,6 +92,8 @@ export function openWorker(options: WorkerOptions): Worker {
       disposed = true;
       if (busy?.task.mode === 'run') await child?.stopNow(busy.outcome);
       await end();
+      // The process was killed, so it could not remove its own lock.
+      removeLeftoverLocks();
       folder[Symbol.dispose]();
     },
   };
