@@ -29,10 +29,17 @@ export function stormEvidence(marks: readonly Entry[], hasBackground: boolean): 
   return { isReached: true, text: `${repeated}; nodes crashed during ${others} (${families})` };
 }
 
-/** A mix is reached if each of its faults has hit something. */
+/** A mix is reached if each of its faults has hit something. A crash may cut an action short. */
 export function mixEvidence(marks: readonly Entry[], mix: StormMix): StormEvidence {
+  const faults = faultTimeline(marks);
+  const hasHit = ({ outcome, miss }: Fault): boolean => outcome === 'installed' && !miss;
+  const atPoints = faults.filter((fault) => fault.family === 'crash-point' && hasHit(fault));
+  const isCutShort = (fault: Fault): boolean =>
+    fault.outcome === 'indeterminate' &&
+    fields(fault.evidence)['custom'] === true &&
+    atPoints.some((crash) => startsOverlap(crash, fault));
   const hits = Map.groupBy(
-    faultTimeline(marks).filter(({ outcome, miss }) => outcome === 'installed' && !miss),
+    faults.filter((fault) => hasHit(fault) || isCutShort(fault)),
     ({ family, evidence }) => (family === 'crash-point' ? fields(evidence)['crash'] : family),
   );
   const missing = mix.faults.filter((family) => !hits.has(family));
@@ -40,6 +47,10 @@ export function mixEvidence(marks: readonly Entry[], mix: StormMix): StormEviden
   const counts = Array.from(hits, ([family, { length }]) => `${length} × ${String(family)}`);
   return { isReached: true, text: counts.join(', ') };
 }
+
+const startsOverlap = ({ start: one }: Fault, { start: other }: Fault): boolean =>
+  one.invoke.index < (other.completion?.index ?? Infinity) &&
+  other.invoke.index < (one.completion?.index ?? Infinity);
 
 const isCrash = ({ family }: Fault): boolean => crashKinds.some((kind) => kind === family);
 

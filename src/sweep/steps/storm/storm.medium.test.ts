@@ -9,7 +9,7 @@ import { etcdSystem, idsOf } from '../../planner/system.fixture.ts';
 import type { Step } from '../../step.ts';
 import { ToyCluster } from '../../toy-cluster.fixture.ts';
 import { stormOf } from './allowance.ts';
-import { stormEvidence } from './evidence.ts';
+import { mixEvidence, stormEvidence } from './evidence.ts';
 import { drawStormRounds, type StormRound } from './rounds.ts';
 import type { StormFault } from './storm-fault.ts';
 import { runStorm } from './storm.ts';
@@ -128,4 +128,25 @@ test.each([
   ['? n1 n1 -', false],
 ])('"%s" shows overlapping faults and repeated crashes: %s', (script, isReached) => {
   expect(stormEvidence(marksOf(script), true).isReached).toBe(isReached);
+});
+
+test.each([
+  [
+    'a crash at a point',
+    ['crash-point invoke', 'compact invoke', 'compact info', 'crash-point ok'],
+    true,
+  ],
+  ['nothing', ['compact invoke', 'compact info', 'crash-point invoke', 'crash-point ok'], false],
+  [
+    'a dead node',
+    ['crash-point invoke', 'compact invoke', 'compact fail', 'crash-point ok'],
+    false,
+  ],
+])('whether an action of a mix has hit, if %s explains its end', (_, words, isReached) => {
+  const value = { evidence: { custom: true, crash: 'kill' } };
+  const marks = words.map((word, index) => {
+    const [family, type] = word.split(' ');
+    return { index, timeNs: index, process: `nemesis:${family}`, f: 'start', type, value } as Entry;
+  });
+  expect(mixEvidence(marks, { faults: ['kill', 'compact'], load: [] }).isReached).toBe(isReached);
 });
