@@ -9,7 +9,7 @@ import type { NodeId } from '../core/model/ids.ts';
 import { topologyOf } from '../core/model/topology.ts';
 import { seededRandom } from '../core/random.ts';
 import { type Client, type Completion, fail, ok } from '../core/seams/client.ts';
-import type { OperationSpec } from '../core/seams/generator.ts';
+import type { Generator, OperationSpec } from '../core/seams/generator.ts';
 import type { FaultReport } from '../core/seams/nemesis.ts';
 import { nsPerMs, nsPerSecond, sleep } from '../core/time.ts';
 import { ClientPlacement } from '../run/clients/placement.ts';
@@ -41,6 +41,8 @@ export interface ToyOptions {
   readonly isRealTime?: boolean;
   readonly mustConverge?: boolean;
   readonly threads?: number;
+  /** Replaces the operations of the `register` workload. */
+  readonly load?: Generator;
   readonly naming?: StepEnvironment['naming'];
   /** Replaces these parts of what the steps know. */
   readonly environment?: Partial<StepEnvironment>;
@@ -70,7 +72,8 @@ export class ToyCluster {
     this.#options = options;
     const environment = this.#environment();
     const context = { random: seededRandom('1'), concurrency: environment.threads, options: {} };
-    const operations = register.generator({ ...context, lacks: ['compare-and-set'] });
+    const operations =
+      options.load ?? register.generator({ ...context, lacks: ['compare-and-set'] });
     this.controls = new StepControls(environment, operations, {
       mustStop: () => false,
       checkpoint: async () => true,

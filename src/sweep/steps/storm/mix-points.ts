@@ -9,8 +9,8 @@ import type { StepControls } from '../../controls.ts';
 
 export interface MixPoints {
   readonly ofLoad: readonly CrashPoint[];
-  /** The nodes pass these also while the clients are idle. */
-  readonly ofActions: readonly CrashPoint[];
+  /** One list for each action. The nodes pass these also while the clients are idle. */
+  readonly ofActions: readonly (readonly CrashPoint[])[];
 }
 
 const watchedWrites = 5;
@@ -27,12 +27,14 @@ export async function surveyPoints(
     load.waitForWrites(watchedWrites, timings.restartSecondsMax()),
   );
   await load.hold();
-  const ofActions = await pointsDuring(controls, async () => {
-    for (const family of actions) {
+  const ofActions: CrashPoint[][] = [];
+  for (const family of actions) {
+    const act = async (): Promise<void> => {
       await faults.attempt(family, environment.faultOf(family));
       await faults.stop(family);
-    }
-  });
+    };
+    ofActions.push(await pointsDuring(controls, act));
+  }
   driver.isHeld = false;
   return { ofLoad, ofActions };
 }

@@ -40,7 +40,7 @@ export function* drawMixRounds(
   );
   const nextPoint = {
     idle: pointDealer(points.ofActions, random),
-    busy: pointDealer([...points.ofLoad, ...points.ofActions], random),
+    busy: pointDealer([points.ofLoad, ...points.ofActions], random),
   };
   for (;;) {
     const crashed = nextRole()!;
@@ -119,12 +119,18 @@ function briefCrash(at: StormRole, point: string | undefined, random: Random): S
   };
 }
 
-/** Log lines and calls to the disk take turns, or the many calls would crowd out the lines. */
-function pointDealer(points: readonly CrashPoint[], random: Random): () => string | undefined {
-  const groups = Map.groupBy(points, ({ call }) => call === 'line').values();
-  const dealers = Array.from(groups, (same) =>
-    dealer([...new Set(same.map(crashPointName))], random),
-  );
+/**
+ * The sources take turns, and so do the log lines and the disk calls of each. Otherwise the many
+ * calls of one source would crowd out the rest.
+ */
+function pointDealer(
+  sources: readonly (readonly CrashPoint[])[],
+  random: Random,
+): () => string | undefined {
+  const groups = sources.flatMap((points) => [
+    ...Map.groupBy(points, ({ call }) => call === 'line').values(),
+  ]);
+  const dealers = groups.map((same) => dealer([...new Set(same.map(crashPointName))], random));
   const nextDealer = dealer(dealers, random);
   return () => nextDealer()?.();
 }

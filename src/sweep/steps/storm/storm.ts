@@ -9,6 +9,7 @@ import { type Random, seededRandom } from '../../../core/random.ts';
 import { problemIn } from '../../../run/sweeps/violations.ts';
 import type { StepControls } from '../../controls.ts';
 import { mixEvidence, stormEvidence } from './evidence.ts';
+import { IdlePhases } from './idle-phases.ts';
 import { surveyPoints } from './mix-points.ts';
 import { drawMixRounds } from './mix-rounds.ts';
 import { RoundRunner } from './round-runner.ts';
@@ -19,7 +20,7 @@ import type { StormFault } from './storm-fault.ts';
 const roundsMin = 2;
 const usualRounds = { first: roundsMin, reduced: 5, all: 5 };
 /** Virtual seconds are cheap, and so is the start of a simulated cluster. */
-const mixSeconds = { real: 22, virtual: 30 };
+const mixSeconds = { real: 28, virtual: 30 };
 const writesBetweenRounds = 5;
 
 interface PlayedRounds {
@@ -82,6 +83,7 @@ async function playRounds(
     secondsMax === undefined
       ? count < usualRounds[environment.depth] / timings.slowness
       : seconds() < secondsMax;
+  using idlePhases = new IdlePhases(controls);
   let hasBackground = false;
   for (let count = 0; count < roundsMin || goesOn(count); count++) {
     const round = rounds.next().value;
@@ -90,7 +92,7 @@ async function playRounds(
     if (!(await load.waitForWrites(writes, timings.restartSecondsMax()))) break;
     const marksBefore = marks.length;
     hasBackground ||= round.background.length > 0;
-    if (round.isIdle) await load.hold();
+    if (round.isIdle) await idlePhases.begin();
     await runner.run(round);
     driver.isHeld = false;
     // Further restarts would only bury the error of a node that has exited by itself.
