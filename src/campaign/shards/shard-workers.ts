@@ -7,7 +7,7 @@ import { rmSync } from 'node:fs';
 import { type DspError, environmentError, harnessError, usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
-import { sweepSettingsOf } from '../../run/plan/sweep-settings.ts';
+import { othersKeepGoing } from '../../run/plan/sweep-settings.ts';
 import { failureKindsOf, verdictIn } from '../fingerprint.ts';
 import { fails } from '../policy.ts';
 import { memoryMegabytesOf } from '../runtime.ts';
@@ -111,7 +111,7 @@ export class ShardWorkers {
 /** Whether a whole sweep would have ended at this verdict. A simulated one runs all its steps. */
 function endsSweep(plan: Plan, verdict: BriefVerdict, settings: ShardSettings): boolean {
   if (traitsOf(plan.runtime).isVirtual) return false;
-  if (sweepSettingsOf(plan).keepsGoing && !settings.stopOnViolation) return false;
+  if (othersKeepGoing(plan) && !settings.stopOnViolation) return false;
   return failureKindsOf(verdict).some(
     (kind) => verdictIn(kind.fingerprint) === 'invalid' && fails(kind, settings.policy),
   );

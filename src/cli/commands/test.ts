@@ -141,7 +141,7 @@ export async function runTest(typed: TestFlags): Promise<number> {
   const planned = cells
     ? withSeeds(cells, config)
     : plansOf({ ...config, option }, definitions, given, workloads);
-  const plans = search?.withoutTimeLimit(planned.first, config) ?? planned;
+  const plans = search?.firstRoundPlans(planned.first, config, chosenOptions) ?? planned;
   const { defaultDivisionOf, divisionOf, stepLinesOf } = await import('../shards/division.ts');
   const settings = { ...config, definitions };
   const division = divisionOf(flags, plans.first, settings);

@@ -28,13 +28,21 @@ export function firstRoundOptions(options: Options, config: CompleteConfig): Opt
   return { ...options, [sweepKeepGoing]: 'true', ...(isValid && { [sweepDepth]: 'first' }) };
 }
 
-/** The budget replaces a configured `timeLimit`, which may be meant for random faults. */
-export function withoutTimeLimit(plan: Plan, config: CompleteConfig): Plans {
+/**
+ * The budget replaces a configured `timeLimit`, which may be meant for random faults. A further
+ * workload tests one promise, so its steps after a violation would mostly repeat that. They run
+ * only if the user's `options` say to keep going.
+ */
+export function firstRoundPlans(plan: Plan, config: CompleteConfig, options: Options): Plans {
   const { sweep, given } = plan;
   const unlimited: Plan = {
     ...plan,
     timeLimitSeconds: configSchema.parse({}).timeLimit,
-    sweep: { ...sweep, fixed: sweep!.fixed.filter((name) => name !== 'timeLimitSeconds') },
+    sweep: {
+      ...sweep,
+      fixed: sweep!.fixed.filter((name) => name !== 'timeLimitSeconds'),
+      ...(options[sweepKeepGoing] !== 'true' && { stopsFurther: true }),
+    },
     ...(given && {
       given: { ...given, settings: given.settings.filter((name) => name !== 'timeLimit') },
     }),

@@ -68,6 +68,8 @@ export interface Plan {
     readonly isFurther?: true;
     /** Its shards share the further workloads. Without this, the first shard has them all. */
     readonly dividesWorkloads?: true;
+    /** It goes on past violations for a search, but each further workload ends at its first. */
+    readonly stopsFurther?: true;
     /** Its history leaves that of another cluster at a crash image, which this step recorded. */
     readonly branchOf?: string;
     /** A search has run it after its first round: for the remaining steps, or as a draw. */

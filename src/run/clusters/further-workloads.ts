@@ -3,7 +3,7 @@ import { modeNameOf } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { sweepScenario } from '../../core/model/scenarios.ts';
 import { withoutShard } from '../../core/model/shard.ts';
-import { sweepOnly } from '../../core/model/sweep.ts';
+import { sweepKeepGoing, sweepOnly } from '../../core/model/sweep.ts';
 import type { Definitions } from '../plan/definitions.ts';
 import { checkPlan, resolvePlan, withDefaultOptions } from '../plan/plan.ts';
 import { sweepDepth, sweepWorkloads } from '../plan/sweep-settings.ts';
@@ -12,16 +12,18 @@ import { workloadOptionsOf } from '../promises/run-promises.ts';
 
 export function planForWorkload(whole: Plan, workload: string, definitions: Definitions): Plan {
   const { [sweepWorkloads]: _, ...given } = withoutShard(whole).options;
+  const { fixed, stopsFurther } = whole.sweep!;
+  const { [sweepKeepGoing]: _keepsGoing, ...stopping } = given;
   const options = withDefaultOptions(
     { ...whole, workload, options: { [sweepDepth]: 'first' } },
-    given,
+    stopsFurther ? stopping : given,
     definitions,
   );
   const plan = { ...whole, workload, options };
   const resolved = checkPlan(plan, definitions);
   return {
     ...plan,
-    sweep: { fixed: whole.sweep!.fixed, isFurther: true },
+    sweep: { fixed, isFurther: true, ...(stopsFurther && { stopsFurther }) },
     checks: resolved.workload.checks(workloadOptionsOf(resolved.system, options)),
   };
 }

@@ -216,6 +216,10 @@ export const whySkipped = (word: string, { unpromised = {} }: SweepSettings): st
 /** Whether it is the first round for a further workload of another sweep. */
 export const isFurtherRound = (plan: Plan): boolean => plan.sweep?.isFurther === true;
 
+/** Whether the other clusters of its sweep go on after a violation in this one. */
+export const othersKeepGoing = (plan: Plan): boolean =>
+  sweepSettingsOf(plan).keepsGoing || plan.sweep?.stopsFurther === true;
+
 /** Lets the shards share the further workloads, if there are several. */
 export function withDividedWorkloads(plan: Plan): Plan {
   if (plan.sweep === undefined || !plan.options[sweepWorkloads]?.includes(',')) return plan;
