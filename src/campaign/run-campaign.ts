@@ -5,8 +5,9 @@
  * A row is written as soon as it arrives, so an interruption loses only the runs in progress. Once
  * all rows are there they are sorted, so the results do not depend on the source.
  */
-import { readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { namesIn, removeIfEmpty } from '../store/empty-folders.ts';
 import { runNumberOf, type CampaignSpec } from './campaign.ts';
 import type { CampaignCoverage } from './campaign-coverage.ts';
 import { campaignFiles } from './campaign-folder.ts';
@@ -129,21 +130,8 @@ function* rowsToShow(folder: string, campaign: CampaignSpec): Generator<StoredCa
  */
 function tidyRuns(runs: string): void {
   rmSync(join(runs, 'latest'), { force: true });
-  for (const folder of [...namesIn(runs).map((kind) => join(runs, kind)), runs]) {
-    try {
-      rmdirSync(folder);
-    } catch {
-      // The folder is not empty, or does not exist.
-    }
-  }
-}
-
-function namesIn(runs: string): string[] {
-  try {
-    return readdirSync(runs);
-  } catch {
-    return [];
-  }
+  for (const folder of [...namesIn(runs).map((kind) => join(runs, kind)), runs])
+    removeIfEmpty(folder);
 }
 
 function writeSummary(campaign: CampaignSpec, summary: CampaignSummary, folder: string): void {

@@ -1,5 +1,6 @@
 /** Executes `dsp sweep --budget-seconds`: the first round, the search, and one result for both. */
 import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { isKnownUnder } from '../../campaign/policy.ts';
 import { workersFor } from '../../campaign/runtime.ts';
 import { type Lane, type LaneWork, localLane, queuedLanes } from '../../campaign/search/lanes.ts';
@@ -13,6 +14,7 @@ import type { SweepDepth } from '../../core/model/sweep.ts';
 import { mergeRuns } from '../../run/clusters/merge-runs.ts';
 import type { RunResult } from '../../run/run.ts';
 import { withSearch } from '../../run/verdict/merge/search.ts';
+import { namesIn, removeIfEmpty } from '../../store/empty-folders.ts';
 import { writeVerdict } from '../../store/run-folder.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
 import {
@@ -53,6 +55,7 @@ export const searching =
     const secondsLeft = (): number => budgetSeconds - reserved - process.uptime();
     const timeUp = new AbortController();
     using _timer = setTimeout(() => timeUp.abort(), Math.max(0, secondsLeft() * 1000));
+    const earlierNames = new Set(namesIn(options.outFolder));
     const first = await firstRound(plan, { ...options, deadline: timeUp.signal });
     const { result } = first;
     if (first.interruptedBy !== undefined || first.errorStatus || result?.verdict.error)
@@ -77,6 +80,8 @@ export const searching =
       problems: interruption.status === undefined ? problems : [interrupted, ...problems],
     };
     const merged = merge(plan, result, search.folders, summary, { ...options, ...settings });
+    for (const name of new Set(namesIn(options.outFolder)).difference(earlierNames))
+      removeIfEmpty(join(options.outFolder, name));
     return { ...first, result: merged, interruptedBy: interruption.status };
   };
 
