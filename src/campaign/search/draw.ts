@@ -21,11 +21,18 @@ const chances = {
   /** The chance that a further fault is an action, if the system has any. */
   action: 0.7,
 };
-const shapeChances: Readonly<Record<string, number>> = { idle: 0.65, surge: 0.15 };
+const shapeChances: Readonly<Record<string, number>> = { idle: 0.7, surge: 0.15 };
 const otherShapeChance = 0.1;
 
-export const drawsMix = ({ crashes, steps }: SearchSpace, random: Random): boolean =>
-  crashes.length > 0 && (steps.length === 0 || random.chance(mixShare));
+/** Whole steps take longer than a mix. A system without mixes gets them in any case. */
+export type DrawKinds = 'mixes' | 'any';
+
+export const drawsMix = (
+  { crashes, steps }: SearchSpace,
+  kinds: DrawKinds,
+  random: Random,
+): boolean =>
+  crashes.length > 0 && (kinds === 'mixes' || steps.length === 0 || random.chance(mixShare));
 
 export function drawOne(space: SearchSpace, isMix: boolean, random: Random): Draw {
   const maybe = (chance: number, choices: readonly Choice[]): Choice[] =>

@@ -3,6 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { HostMeter, roomFor } from '../shards/host-room.ts';
 
 const pollMs = 500;
+/** The share of its cores that the last run may lack. Too slow a run only wastes a minute. */
+const shortfallMax = 0.65;
 
 export class Room {
   readonly #lanesMin: number;
@@ -27,6 +29,6 @@ export class Room {
   #hasRoom(): boolean {
     if (this.#running < this.#lanesMin) return true;
     const load = this.#meter.measure();
-    return load !== undefined && roomFor(load, this.#running) > 0;
+    return load !== undefined && roomFor(load, this.#running, shortfallMax) > 0;
   }
 }

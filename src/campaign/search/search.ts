@@ -1,6 +1,6 @@
 /**
- * Spends the time after the first round of a sweep (ADR 54). Its lanes take the remaining steps,
- * then the examination of new findings, and otherwise the draw that is newest for its cost.
+ * Spends the time after the first round of a sweep (ADR 54). It opens with draws. Its lanes then
+ * take the remaining steps, the examination of new findings, and otherwise the next draw.
  */
 import { rmSync } from 'node:fs';
 import { messageOf } from '../../core/errors.ts';
@@ -25,7 +25,7 @@ import type { IsFree } from '../variation.ts';
 import { type Choice, choicesOf, choiceText, type Draw, tryPlanOfDraw } from './choice.ts';
 import { costOf } from './cost.ts';
 import { Coverage } from './coverage.ts';
-import { drawOne, drawsMix } from './draw.ts';
+import { type DrawKinds, drawOne, drawsMix } from './draw.ts';
 import { examine } from './examine.ts';
 import {
   type FindingGroup,
@@ -82,6 +82,8 @@ const examinationShares = { drawn: 0.35, ofStep: 0.1 };
 /** The share of the time left that the remaining steps get. Final reads and checks follow them. */
 const stepsShare = 0.5;
 const lanesPerSweep = 4;
+/** No step has run with a drawn setting, so the first draws are the most likely to be new. */
+const opening = { drawsPerValue: 7, shareMax: 0.75 };
 
 export class Search {
   readonly #first: RunResult & { readonly plan: Plan };
@@ -129,7 +131,8 @@ export class Search {
     const { lanes, hasWaves, depth, secondsLeft } = this.#options;
     const parts = hasWaves ? lanes : Math.ceil(lanes / lanesPerSweep);
     const done = [...passedStepsIn(this.#first.verdict), ...this.#earlier.steps];
-    const seconds = secondsLeft() * stepsShare;
+    const openingDraws = opening.drawsPerValue * this.#space.settings.flat().length;
+    const secondsAfterOpening = secondsLeft() * (1 - opening.shareMax);
     const plans = plansOfRemainingSteps(this.#first.plan, depth, done, parts);
     this.#stepRuns = plans.length;
     const room = new Room(this.#options.lanesMin);
@@ -137,9 +140,11 @@ export class Search {
     const turn: Work = async (lane) => {
       using entered = await room.enter(isOver);
       if (entered === undefined || isOver()) return;
+      if (this.#draws < openingDraws && secondsLeft() > secondsAfterOpening)
+        return await this.#nextDraw('mixes')?.(lane);
       const plan = plans.shift();
-      if (plan !== undefined) return await this.#runSteps(plan, seconds, lane);
-      await (this.#nextExamination() ?? this.#nextDraw())?.(lane);
+      if (plan !== undefined) return await this.#runSteps(plan, secondsLeft() * stepsShare, lane);
+      await (this.#nextExamination() ?? this.#nextDraw('any'))?.(lane);
     };
     while (!isOver()) yield turn;
   }
@@ -206,11 +211,15 @@ export class Search {
     if (spent > share * (runs + lanes * secondsLeft())) return undefined;
     this.#unexamined.splice(this.#unexamined.indexOf(group), 1);
     this.#examining += 1;
+    // Each drawn finding that waits should get a rate too.
+    const waiting = this.#unexamined.filter(({ isDrawn }) => isDrawn).length;
+    let runsAllowed = Math.max(1, this.#runsLeft / (1 + waiting));
     return async (lane) => {
       await examine(group, {
         base: this.#space,
-        runsLeft: () => this.#runsLeft,
+        runsLeft: () => Math.min(this.#runsLeft, runsAllowed),
         run: async (plan, draw) => {
+          runsAllowed -= 1;
           const run = await this.#runDraw(plan, draw, lane, group);
           const hasFailed = run !== undefined && this.#groups.shows(run, group);
           if (!hasFailed && this.#options.signal.aborted) return undefined;
@@ -221,10 +230,14 @@ export class Search {
     };
   }
 
-  #nextDraw(): Work | undefined {
+  #nextDraw(kinds: DrawKinds): Work | undefined {
     for (let count = 0; count < invalidDrawsMax; count++) {
       const random = this.#random.fork(`${this.#draws}/${count}`);
-      const isMix = drawsMix(this.#space, this.#random.fork(`kind/${this.#draws}/${count >> 4}`));
+      const isMix = drawsMix(
+        this.#space,
+        kinds,
+        this.#random.fork(`kind/${this.#draws}/${count >> 4}`),
+      );
       const seed = `${this.#first.plan.seed}-${random.integer(1, 999_999)}`;
       const [best] = Array.from({ length: candidatesPerDraw }, () =>
         drawOne(this.#space, isMix, random).filter((choice) => !this.#problems.isRefused(choice)),

@@ -76,7 +76,11 @@ export function spaceOf(
   const resolved = resolvePlan(plan, definitions);
   return {
     ...base,
-    ofWorkloads: Array.from(workloads, ([label, each]) => workloadChoices(label, each, base)),
+    // The remaining steps have only the plan's own workload, so the others are listed twice.
+    ofWorkloads: [
+      ...workloads,
+      ...workloads.entries().filter(([label]) => label !== plan.workload),
+    ].map(([label, each]) => workloadChoices(label, each, base)),
     nodes: choicesOf('nodes', nodeCountsOf(plan, variation)),
     clients: choicesOf('clients', isFree('concurrency') ? clientCounts : []),
     // A declared bound on latency is meant for the plan's rate.

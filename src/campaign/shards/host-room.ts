@@ -7,7 +7,7 @@ const windowSeconds = 3;
 /** A cluster that waits for a slow failover will not always be so idle. */
 const coresPerClusterMin = 0.4;
 /** Clusters seldom all work at once, so the last one may lack this share of its cores. */
-const shortfallMax = 0.25;
+const usualShortfall = 0.25;
 /** A young cluster has not reached its size. */
 const memoryGrowth = 2;
 
@@ -26,7 +26,7 @@ export interface HostLoad {
 }
 
 /** All clusters may be waiting for the moment, so those that run count with their average need. */
-export function roomFor(load: HostLoad, clusters: number): number {
+export function roomFor(load: HostLoad, clusters: number, shortfallMax = usualShortfall): number {
   const usedCores = Math.max(load.usedCores, clusters * load.coresPerCluster);
   const spareCores = Math.min(load.idleCores, load.cores - usedCores);
   const neededCores = Math.max(coresPerClusterMin, load.coresPerCluster);

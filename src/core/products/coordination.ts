@@ -31,10 +31,10 @@ export const etcd: Product = {
   standalone: { program: 'etcd', debianPackage: 'etcd-server', dataOptions: ['data-dir'] },
   logins: [{ password: '^ETCD_ROOT_PASSWORD=' }],
   addressWords: 'etcd',
+  // A backend-batch-limit of 1 would commit each change at once, which hides the bugs of a crash.
   varied: variedSettings('https://etcd.io/docs/v3.5/op-guide/configuration/', etcdVariable, {
     'snapshot-count': ['5', '100000'],
     'compaction-batch-limit': ['1'],
-    'backend-batch-limit': ['1'],
     // Five times the default heartbeat is the least that etcd accepts.
     'election-timeout': ['500'],
   }),
