@@ -24,15 +24,8 @@ const chances = {
 const shapeChances: Readonly<Record<string, number>> = { idle: 0.7, surge: 0.15 };
 const otherShapeChance = 0.1;
 
-/** Whole steps take longer than a mix. A system without mixes gets them in any case. */
-export type DrawKinds = 'mixes' | 'any';
-
-export const drawsMix = (
-  { crashes, steps }: SearchSpace,
-  kinds: DrawKinds,
-  random: Random,
-): boolean =>
-  crashes.length > 0 && (kinds === 'mixes' || steps.length === 0 || random.chance(mixShare));
+export const drawsMix = ({ crashes, steps }: SearchSpace, random: Random): boolean =>
+  crashes.length > 0 && (steps.length === 0 || random.chance(mixShare));
 
 export function drawOne(space: SearchSpace, isMix: boolean, random: Random): Draw {
   const maybe = (chance: number, choices: readonly Choice[]): Choice[] =>

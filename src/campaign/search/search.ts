@@ -25,7 +25,7 @@ import type { IsFree } from '../variation.ts';
 import { type Choice, choicesOf, choiceText, type Draw, tryPlanOfDraw } from './choice.ts';
 import { costOf } from './cost.ts';
 import { Coverage } from './coverage.ts';
-import { type DrawKinds, drawOne, drawsMix } from './draw.ts';
+import { drawOne, drawsMix } from './draw.ts';
 import { examine } from './examine.ts';
 import {
   type FindingGroup,
@@ -141,10 +141,10 @@ export class Search {
       using entered = await room.enter(isOver);
       if (entered === undefined || isOver()) return;
       if (this.#draws < openingDraws && secondsLeft() > secondsAfterOpening)
-        return await this.#nextDraw('mixes')?.(lane);
+        return await this.#nextDraw(true)?.(lane);
       const plan = plans.shift();
       if (plan !== undefined) return await this.#runSteps(plan, secondsLeft() * stepsShare, lane);
-      await (this.#nextExamination() ?? this.#nextDraw('any'))?.(lane);
+      await (this.#nextExamination() ?? this.#nextDraw(false))?.(lane);
     };
     while (!isOver()) yield turn;
   }
@@ -230,20 +230,22 @@ export class Search {
     };
   }
 
-  #nextDraw(kinds: DrawKinds): Work | undefined {
+  /** An opening draw has a setting. It is a mix if it can be, because whole steps take longer. */
+  #nextDraw(isOpening: boolean): Work | undefined {
+    const space = this.#space;
+    const isAllowed = (choice: Choice): boolean => !this.#problems.isRefused(choice);
+    const needsSetting = isOpening && space.settings.flat().some(isAllowed);
     for (let count = 0; count < invalidDrawsMax; count++) {
       const random = this.#random.fork(`${this.#draws}/${count}`);
-      const isMix = drawsMix(
-        this.#space,
-        kinds,
-        this.#random.fork(`kind/${this.#draws}/${count >> 4}`),
-      );
+      const ofKind = this.#random.fork(`kind/${this.#draws}/${count >> 4}`);
+      const isMix = isOpening ? space.crashes.length > 0 : drawsMix(space, ofKind);
       const seed = `${this.#first.plan.seed}-${random.integer(1, 999_999)}`;
       const [best] = Array.from({ length: candidatesPerDraw }, () =>
-        drawOne(this.#space, isMix, random).filter((choice) => !this.#problems.isRefused(choice)),
+        drawOne(space, isMix, random).filter(isAllowed),
       )
+        .filter((draw) => !needsSetting || draw.some(({ kind }) => kind === 'setting'))
         .flatMap((draw) => {
-          const plan = tryPlanOfDraw(this.#space, draw, seed);
+          const plan = tryPlanOfDraw(space, draw, seed);
           return plan ? [{ draw, plan, worth: this.#coverage.noveltyOf(draw) / costOf(plan) }] : [];
         })
         .toSorted((a, b) => b.worth - a.worth);
