@@ -141,10 +141,10 @@ export class Search {
       using entered = await room.enter(isOver);
       if (entered === undefined || isOver()) return;
       if (this.#draws < openingDraws && secondsLeft() > secondsAfterOpening)
-        return await this.#nextDraw(true)?.(lane);
+        return await this.#nextDraw({ isOpening: true })?.(lane);
       const plan = plans.shift();
       if (plan !== undefined) return await this.#runSteps(plan, secondsLeft() * stepsShare, lane);
-      await (this.#nextExamination() ?? this.#nextDraw(false))?.(lane);
+      await (this.#nextExamination() ?? this.#nextDraw({ isOpening: false }))?.(lane);
     };
     while (!isOver()) yield turn;
   }
@@ -211,7 +211,7 @@ export class Search {
     if (spent > share * (runs + lanes * secondsLeft())) return undefined;
     this.#unexamined.splice(this.#unexamined.indexOf(group), 1);
     this.#examining += 1;
-    // Each drawn finding that waits should get a rate too.
+    // The runs are shared with the findings that are still waiting, so that each gets a rate.
     const waiting = this.#unexamined.filter(({ isDrawn }) => isDrawn).length;
     let runsAllowed = Math.max(1, this.#runsLeft / (1 + waiting));
     return async (lane) => {
@@ -231,7 +231,7 @@ export class Search {
   }
 
   /** An opening draw has a setting. It is a mix if it can be, because whole steps take longer. */
-  #nextDraw(isOpening: boolean): Work | undefined {
+  #nextDraw({ isOpening }: { readonly isOpening: boolean }): Work | undefined {
     const space = this.#space;
     const isAllowed = (choice: Choice): boolean => !this.#problems.isRefused(choice);
     const needsSetting = isOpening && space.settings.flat().some(isAllowed);

@@ -74,13 +74,12 @@ export function spaceOf(
   const inMix = (families: readonly string[]): Choice[] =>
     hasStorm(first.verdict) ? choicesOf('fault', families).filter(isPossibleIn(base)) : [];
   const resolved = resolvePlan(plan, definitions);
+  const ofWorkloads = Array.from(workloads, ([label, each]) => workloadChoices(label, each, base));
+  const ofOtherWorkloads = ofWorkloads.filter(({ workload }) => workload.length > 0);
   return {
     ...base,
-    // The remaining steps have only the plan's own workload, so the others are listed twice.
-    ofWorkloads: [
-      ...workloads,
-      ...workloads.entries().filter(([label]) => label !== plan.workload),
-    ].map(([label, each]) => workloadChoices(label, each, base)),
+    // The remaining steps use only the plan's own workload, so the others are drawn twice as often.
+    ofWorkloads: [...ofWorkloads, ...ofOtherWorkloads],
     nodes: choicesOf('nodes', nodeCountsOf(plan, variation)),
     clients: choicesOf('clients', isFree('concurrency') ? clientCounts : []),
     // A declared bound on latency is meant for the plan's rate.
