@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { HostMeter, roomFor } from '../shards/host-room.ts';
 
 const pollMs = 500;
-/** The share of its cores that the last run may lack. Too slow a run only wastes a minute. */
+/** The share of its cores that the last run may lack. An overloaded draw costs only its time. */
 const shortfallMax = 0.65;
 
 export class Room {

@@ -68,7 +68,7 @@ export interface Plan {
     readonly isFurther?: true;
     /** Its shards share the further workloads. Without this, the first shard has them all. */
     readonly dividesWorkloads?: true;
-    /** It goes on past violations for a search, but each further workload ends at its first. */
+    /** Set by a search: the round of a further workload stops at its first violation. */
     readonly stopsFurther?: true;
     /** Its history leaves that of another cluster at a crash image, which this step recorded. */
     readonly branchOf?: string;
