@@ -17,6 +17,7 @@ import { causalFrom } from './causal/causal.ts';
 import { claimChecker } from './claims/claim.ts';
 import type { Claim } from './claims/definition.ts';
 import { readCheckerOptions } from './claims/options.ts';
+import { commands } from './commands.ts';
 import { convergedFrom } from './converged/converged.ts';
 import { counterFrom } from './counter/counter.ts';
 import { detectionFrom } from './detection/detection.ts';
@@ -169,6 +170,7 @@ export const checkers: Readonly<Record<string, CheckerEntry>> = {
   'unexpected-exits': fixed({ ...unexpectedExits, spec: { checker: 'unexpected-exits' } }),
   leaks: fixed(leaks),
   assertions: fixed(assertions),
+  commands: fixed(commands),
   calm: fixed(calm),
   rule: { description: ruleDescription, make: ruleFrom },
   ...Object.fromEntries(invariantCheckers.map((checker) => [checker.name, invariant(checker)])),

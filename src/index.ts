@@ -109,6 +109,7 @@ export type {
 } from './core/seams/checker.ts';
 export type {
   Address,
+  CommandContext,
   ConnectContext,
   NodeAddress,
   NodeAddresses,

@@ -1,4 +1,5 @@
 /** Finds the declared promises that this host cannot test. No whole sweep can then pass on it. */
+import { commandLoadOf } from '../core/model/command-load.ts';
 import { modeNameOf } from '../core/model/mode-traits.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { hasExternalRoles, usesEnv } from '../core/model/roles.ts';
@@ -21,7 +22,8 @@ export async function hostLimitsOf(
   if (traitsOf(plan.runtime).isVirtual || usesEnv(system) || hasExternalRoles(system)) return [];
   const { values, origins } = plan.promises;
   const declared = promisesIn(values).filter(
-    (each) => origins[each.name] === 'declared' && !isDisclaimed(each),
+    (each) =>
+      origins[each.name] === 'declared' && !isDisclaimed(each) && commandLoadOf(plan) === undefined,
   );
   const byNeed = Map.groupBy(declared, ({ definition, value }) => definition.hostNeed?.(value));
   const lines: string[] = [];

@@ -15,6 +15,10 @@ export const trustFlags = {
     helpValue: 'scenario.ts',
     summary: "the scenario's file, for a run of dsp test --scenario FILE",
   }),
+  command: Flags.string({
+    helpValue: './stress.sh',
+    summary: 'the command line, for a run of dsp sweep -- COMMAND',
+  }),
   config: Flags.string({
     helpValue: 'dsp.config.ts',
     summary:

@@ -7,6 +7,8 @@ import { resolve } from 'node:path';
 import { findConfig } from '../config/load.ts';
 import { resolveConfig } from '../config/resolve.ts';
 import { type DspError, usageError } from '../core/errors.ts';
+import { commandLoadOf } from '../core/model/command-load.ts';
+import { sweepName } from '../core/model/sweep.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { quoted } from '../core/text/shell-quoting.ts';
@@ -22,6 +24,7 @@ import { scenarioFileOf, sweepScenario } from '../core/model/scenarios.ts';
  * usage error that names the missing flag.
  */
 export async function trustedPlan(recorded: Plan, flags: ParsedFlags): Promise<Plan> {
+  requireCommand(recorded, flags['command']);
   const plan = withConfig(
     withProgram(
       withScenario(withoutTrust(recorded), flags['scenario'] as string | undefined),
@@ -53,6 +56,12 @@ export async function trustedPlan(recorded: Plan, flags: ParsedFlags): Promise<P
     toxiproxy: namesProgram || toxiproxy !== undefined ? local.toxiproxy : plan.toxiproxy,
     images: { ...plan.images, ...local.image },
   };
+}
+
+function requireCommand(plan: Plan, named: unknown): void {
+  const recorded = plan.nemeses.includes(sweepName) ? commandLoadOf(plan) : undefined;
+  if (recorded !== undefined && recorded !== named)
+    throw refusal('starts the command', 'command', recorded);
 }
 
 /** A recorded test command is still printed, but not started. */

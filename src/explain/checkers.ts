@@ -84,6 +84,7 @@ export const checkerDescriptions: Readonly<Record<string, CheckerDescription>> =
     what: 'no node logged a panic, fatal error, failed assertion, uncaught exception or sanitizer report',
   },
   assertions: { page: 'docs/guides/assertions.md' },
+  commands: { page: 'docs/guides/command-load.md#the-verdict' },
   rule: {
     what: 'a rule of your configuration, which a result prints by its own name, held for the lines that the nodes logged',
     page: 'docs/guides/rules.md',

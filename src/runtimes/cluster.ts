@@ -21,7 +21,14 @@ import { redirectUserCode } from './network/advertised/redirect.ts';
 import { withListeningPorts } from './wrong-port.ts';
 
 /** The members of a cluster that `startCluster` builds the same way for every runtime. */
-type Common = 'topology' | 'nodes' | 'clocks' | 'disks' | 'afterSetUp' | typeof Symbol.asyncDispose;
+type Common =
+  | 'topology'
+  | 'nodes'
+  | 'clientRoutes'
+  | 'clocks'
+  | 'disks'
+  | 'afterSetUp'
+  | typeof Symbol.asyncDispose;
 
 export interface Backend<Started extends Cluster = Cluster> {
   readonly launch: Launch;
@@ -54,8 +61,9 @@ export async function startCluster<Started extends Cluster>(
 ): Promise<Started> {
   await using starting = new AsyncDisposableStack();
   const backend = await open(starting);
-  if (backend.addresses && !usesEnv(spec.system))
-    starting.use(redirectUserCode(directoryOf(spec, backend.addresses)));
+  const directory =
+    backend.addresses && !usesEnv(spec.system) ? directoryOf(spec, backend.addresses) : undefined;
+  if (directory) starting.use(redirectUserCode(directory));
   const observed = observedLaunch(spec, backend);
   const { health, emptyDisk, clocks, disks, cluster } = backend;
   const launch = disks?.firstStarts?.withCrash(observed, disks.emptyDisk, signal) ?? observed;
@@ -94,6 +102,7 @@ export async function startCluster<Started extends Cluster>(
   const started = starting.move();
   const injectors = present({
     clocks,
+    clientRoutes: directory?.list.bind(directory),
     disks: disks?.disks(nodes),
     afterSetUp: disks?.settle?.bind(disks),
   });

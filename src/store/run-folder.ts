@@ -51,6 +51,8 @@ export const runFiles = {
   disks: 'disks',
   /** Only where `connect` is a program. */
   clients: 'clients',
+  /** Only where the load is a command: the output of runs that failed. */
+  commands: 'commands',
   /** Only for a run with faults at points. */
   lineKinds: 'line-kinds.txt',
   toxiproxyLog: 'toxiproxy.log',

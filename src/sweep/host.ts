@@ -17,6 +17,8 @@ export interface StepHost {
   runStep(id: string, options?: { readonly optional?: boolean }): Promise<void>;
   /** Injects and heals one fault, under a load that suits it. */
   underFault(fault: TimedFault): Promise<void>;
+  /** Keeps the fault active until it resolves, if the load needs longer to meet it. */
+  beforeHealing?(family: string): Promise<void> | undefined;
   /** Written keys, as an audit would choose them; none if the workload cannot read them. */
   sampleKeys(): readonly Key[];
   /** Absent if the sweep learns no points. */

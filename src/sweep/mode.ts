@@ -1,4 +1,5 @@
 /** What the modes of a cluster's and of a service's sweep have in common. */
+import { commandLoadOf } from '../core/model/command-load.ts';
 import type { Mode } from '../run/modes/mode.ts';
 import { randomMode } from '../run/modes/random.ts';
 import { sweepEntry, validateSweep } from '../run/plan/sweep-settings.ts';
@@ -23,7 +24,11 @@ export const sweepPlanning = (catalogue: Catalogue): Omit<Mode['planning'], 'che
 });
 
 export const sweepJudging: Mode['judging'] = {
-  generalCheckers: (plan) => randomMode.judging.generalCheckers(plan),
+  // The exit statuses of commands say nothing about availability.
+  generalCheckers: (plan) =>
+    randomMode.judging
+      .generalCheckers(plan)
+      .filter((name) => name !== 'availability' || commandLoadOf(plan) === undefined),
   recordedChecks: leftoversCheck,
   conclude: withSweep,
 };

@@ -13,6 +13,8 @@ export class SweepState {
   isCutOff = false;
   /** A loss in the current step would break no promise. */
   isStepExcused = false;
+  /** The load cannot run on this cluster again. */
+  isSpent = false;
   /** Absent unless a fresh cluster may take over. */
   readonly turn: ClusterTurn | undefined;
   readonly #run: ActiveRun;
@@ -61,6 +63,7 @@ export class SweepState {
   /** A fresh cluster does not help against an error in the workload's code. */
   needsFreshCluster(): boolean {
     if (this.turn === undefined || this.has('mistake') || this.secondsLeft <= 0) return false;
+    if (this.isSpent && this.mayContinue()) return true;
     if (!this.#run.resolved.sweep!.keepsGoing) return this.isStepExcused && this.has('violation');
     return !this.mayContinue() || this.turn.isSpoiled;
   }

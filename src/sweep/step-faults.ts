@@ -80,14 +80,19 @@ export class StepFaults {
 
   /** Like `stop`, and resolves with the completion, which is `ok` if healing was confirmed. */
   heal(family: string): Promise<Entry> {
-    this.#activeFamilies.delete(family);
-    this.#onChange();
-    return this.#perform(family, 'stop', null);
+    const holding = this.#core.host.beforeHealing?.(family);
+    return holding ? holding.then(() => this.#healNow(family)) : this.#healNow(family);
   }
 
   /** How long the last confirmed `start` of the nemesis took; undefined if there was none. */
   secondsOfStart(family: string): number | undefined {
     return this.#startSeconds.get(family);
+  }
+
+  #healNow(family: string): Promise<Entry> {
+    this.#activeFamilies.delete(family);
+    this.#onChange();
+    return this.#perform(family, 'stop', null);
   }
 
   #perform(family: string, f: 'start' | 'stop', value: object | null): Promise<Entry> {

@@ -1,8 +1,12 @@
 /** `dsp sweep`: tries every fault, one step at a time. It equals `dsp test --nemesis sweep`. */
 import { Flags } from '@oclif/core';
+import { usageError } from '../../core/errors.ts';
+import { sweepCommand } from '../../core/model/command-load.ts';
 import { sweepName } from '../../core/model/sweep.ts';
+import { commandLine } from '../../core/text/shell-quoting.ts';
 import { DspCommand } from '../command.ts';
 import { settingFlags } from '../setting-flags.ts';
+import { splitAtCommand } from '../traffic-flags.ts';
 import { summaries } from './summaries.ts';
 import { runTest, Test } from './test.ts';
 
@@ -26,10 +30,12 @@ export class Sweep extends DspCommand {
   static override summary = summaries.sweep;
   static override description =
     'Each step passes, fails, is skipped or is not tested. The verdict is unknown if a step that you named or wrote was not tested. ' +
+    'With a COMMAND, or the folder of a test template, that is the load, and dsp needs no client. ' +
     'Reads its settings and exits as dsp test does; the nemesis of the configuration does not apply.';
-  static override usage = 'sweep [--only STEPS] [--skip STEPS] [--list] [FLAGS]';
+  static override usage = 'sweep [--only STEPS] [--skip STEPS] [--list] [FLAGS] [-- COMMAND]';
   static override examples = [
     'dsp sweep',
+    'dsp sweep -- ./stress.sh',
     'dsp sweep --list',
     'dsp sweep --depth first',
     'dsp sweep --budget-seconds 3600',
@@ -59,7 +65,19 @@ export class Sweep extends DspCommand {
   };
 
   override async run(): Promise<number> {
-    const { flags } = await this.parse(Sweep);
-    return runTest({ ...flags, nemesis: [sweepName] });
+    const [argv, command] = splitAtCommand(this.argv);
+    const { flags } = await this.parse(Sweep, argv);
+    return runTest({ ...withCommand(flags, command), nemesis: [sweepName] });
   }
+}
+
+function withCommand<Parsed extends Readonly<Record<string, unknown>>>(
+  flags: Parsed,
+  command: readonly string[] | undefined,
+): Parsed {
+  if (command === undefined) return flags;
+  if (flags['workload'] !== undefined)
+    throw usageError('--workload and a command are two loads: give one');
+  const options = (flags['option'] as string[] | undefined) ?? [];
+  return { ...flags, option: [...options, `${sweepCommand}=${commandLine(command)}`] };
 }

@@ -10,6 +10,7 @@ import type { Promises } from '../../core/model/promises.ts';
 import type { StockClientChoice } from '../../core/model/stock-clients.ts';
 import type { EventSources } from '../../core/model/system-events.ts';
 import type {
+  CommandContext,
   ConnectContext,
   NodeAddress,
   NodeAddresses,
@@ -95,6 +96,14 @@ export interface SystemDefinition<
    * the names that members use for each other (`n1`). Not called again when members are restarted.
    */
   setUp?(nodes: NodeAddresses<Port>, context: SetUpContext<Option>): unknown;
+  /**
+   * Variables for a command that is the load (`dsp sweep -- COMMAND`). It is called for each run of
+   * the command, with the nodes in turn [none].
+   */
+  commandEnvironment?(
+    address: NodeAddress<Port>,
+    context: CommandContext<Option, Port>,
+  ): Readonly<Record<string, string | number>>;
 }
 
 /** An option with a fixed set of values. */

@@ -207,6 +207,7 @@ const systemFields = {
     (value) => Array.isArray(value) && value.every((each) => callNames.includes(each as string)),
   ).optional(),
   setUp: func('a function').optional(),
+  commandEnvironment: func('a function that returns variables').optional(),
   // `checkStockClient` checks its value.
   stockClient: z.unknown().optional(),
   // `checkPromises` checks its value.

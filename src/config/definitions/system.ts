@@ -5,8 +5,9 @@
  * `surroundings` are the sockets and timers of a simulation, and undefined in a real run. `present`
  * drops the undefined fields of an object.
  */
+import { fields } from '../../core/data/fields.ts';
 import { present } from '../../core/data/present.ts';
-import { environmentError, harnessError, usageError } from '../../core/errors.ts';
+import { environmentError, harnessError, messageOf, usageError } from '../../core/errors.ts';
 import { descriptionOf } from '../../core/model/described.ts';
 import { parseOutside } from '../../core/model/outside.ts';
 import { soleRole } from '../../core/model/topology.ts';
@@ -70,11 +71,34 @@ export function systemFrom(
         `${configPath}.connect must return a session, and returned ${String(session)}`,
       );
     },
+    ...(definition.commandEnvironment && {
+      commandEnvironment: commandEnvironmentOf(configPath, definition),
+    }),
     ...(definition.setUp && {
       setUp: async (nodes, context) => void (await definition.setUp!(withUrls(nodes), context)),
     }),
   };
 }
+
+const commandEnvironmentOf =
+  (
+    configPath: string,
+    definition: SystemDefinition | RolesDefinition,
+  ): NonNullable<System['commandEnvironment']> =>
+  (address, context) => {
+    let given: unknown;
+    try {
+      given = definition.commandEnvironment!(address, context);
+    } catch (cause) {
+      throw usageError(`${configPath}.commandEnvironment threw "${messageOf(cause)}"`);
+    }
+    const entries = Object.entries(fields(given));
+    const isText = ([, value]: [string, unknown]): boolean =>
+      typeof value === 'string' || typeof value === 'number';
+    if (entries.length === 0 || !entries.every(isText))
+      throw usageError(`${configPath}.commandEnvironment must return strings or numbers, by name`);
+    return Object.fromEntries(entries.map(([name, value]) => [name, String(value)]));
+  };
 
 /** The options' descriptions for help, and a check of their values. */
 const optionsOf = (

@@ -31,6 +31,9 @@ export interface Goal extends Assertion {
   readonly isMet: boolean;
 }
 
+export const isViolation = ({ kind, condition }: AssertionReport): boolean =>
+  kind === 'always' ? condition === false : kind === 'unreachable' && condition !== undefined;
+
 export const messageLengthMax = 200;
 
 export const assertionKey = ({ kind, message }: Assertion): string => `${kind} ${message}`;

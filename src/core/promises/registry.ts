@@ -1,8 +1,10 @@
 /** Every promise by its name, and the questions that other layers ask about a system's promises. */
+import { commandChecker } from '../model/command-load.ts';
 import { isSurvivable, type PromiseName, type Promises } from '../model/promises.ts';
 import type { OptionValues } from '../seams/node.ts';
 import { calm } from './calm.ts';
 import { catchUp } from './catch-up.ts';
+import { hasAnyCheck } from './checks.ts';
 import { clockSkewMsMax } from './clock-skew.ts';
 import type { JudgingWorkload, PromiseDefinition } from './definition.ts';
 import { delivery } from './delivery.ts';
@@ -57,9 +59,12 @@ export function promisesIn({ survives = [], ...others }: Promises): StatedPromis
 export const isDisclaimed = ({ definition, value }: StatedPromise): boolean =>
   value === definition.disclaimer;
 
-/** Whether one of the workload's checks takes the promised value, and can fail for it. */
+/**
+ * Whether one of the workload's checks takes the promised value, and can fail for it. dsp cannot
+ * know that of a project's own commands.
+ */
 export const isJudgedBy = ({ definition, value }: StatedPromise, workload: JudgingWorkload) =>
-  definition.isJudgedBy?.(workload, value) ?? true;
+  !hasAnyCheck(workload, commandChecker) && (definition.isJudgedBy?.(workload, value) ?? true);
 
 /** The promise as it is written in a configuration: `failover: { seconds: 30 }`. */
 export const promiseText = ({ name, value }: Omit<StatedPromise, 'definition'>): string =>

@@ -201,6 +201,11 @@ export interface System<Opened extends Session = Session> extends EventSources {
   stallSecondsMax?(options: Readonly<Record<string, string>>): number | undefined;
   /** Opens a client's session through the given link address. */
   connect(address: NodeAddress, context: ConnectContext): Promise<Opened>;
+  /** The variables of one run of a command that is the load. */
+  commandEnvironment?(
+    address: NodeAddress,
+    context: CommandContext,
+  ): Readonly<Record<string, string>>;
   /** Serves the sessions instead of `connect`. */
   readonly clientProgram?: ClientProgram;
   /**
@@ -242,6 +247,19 @@ export interface SetUpContext<Option extends string = string> {
   readonly options: OptionValues<Option>;
   /** Aborts when the run is interrupted, a node ends, or the set-up times out. */
   readonly signal: AbortSignal;
+}
+
+/** What a system's `commandEnvironment` receives besides the address of one node. */
+export interface CommandContext<Option extends string = string, Port extends string = string> {
+  /** The nodes that serve clients, as the command can reach them. */
+  readonly nodes: NodeAddresses<Port>;
+  readonly options: OptionValues<Option>;
+}
+
+/** An address under which a node is known, and the clients' link to that port. */
+export interface ClientRoute extends Address {
+  readonly node: NodeId;
+  readonly link: Address;
 }
 
 /** Identifies a client and the node that it connects to. */

@@ -1,7 +1,8 @@
 /**
- * The flags `--bin` and `--scenario` for a command that repeats a recorded run. The command must
- * name them, because dsp never starts or loads what only a stored plan names.
+ * The flags `--bin`, `--scenario` and `--command` for a command that repeats a recorded run. It
+ * must name them, because dsp never starts or loads what only a stored plan names.
  */
+import { commandLoadOf } from '../model/command-load.ts';
 import type { Plan } from '../model/plan.ts';
 import { quoted } from './shell-quoting.ts';
 import { scenarioFileOf } from '../model/scenarios.ts';
@@ -11,6 +12,7 @@ export function binFlagOf({ system, options }: Plan): string {
   const named = {
     bin: system === 'maelstrom' ? options['bin'] : undefined,
     scenario: scenarioFileOf({ options }),
+    command: commandLoadOf({ options }),
   };
   return Object.entries(named)
     .map(([flag, value]) => (value === undefined ? '' : ` --${flag} ${quoted(value)}`))

@@ -9,6 +9,7 @@ import {
   nameFindings,
   recoveryFindings,
 } from './availability.ts';
+import { commandFindings } from './commands.ts';
 import { lockFindings, memberFindings, watchFindings } from './coordination.ts';
 import { descriptionsIn, effects } from './description.ts';
 import { failureFindings, raceFindings, untestedFindings } from './explore.ts';
@@ -37,6 +38,7 @@ export const findingGroups = {
   names: nameFindings,
   cluster: clusterFindings,
   nodes: nodeFindings,
+  commands: commandFindings,
   events: eventFindings,
   gaps: gapFindings,
   actions: actionFindings,

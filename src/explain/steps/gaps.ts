@@ -78,6 +78,11 @@ const descriptions: Readonly<Record<string, readonly [what: string, next: string
       'Run a sweep with the workload that the result names.',
       'docs/reference/workloads.md',
     ],
+    'client-steps': [
+      'A command is the load, so the steps that direct single requests did not run: crash points, staged elections, catch-ups, full and damaged disks, and scenarios',
+      'Give the system a client, and run a sweep without a command.',
+      'docs/guides/command-load.md#limits',
+    ],
     'other-faults': [
       'Some nemeses have no step in this sweep',
       'Name them in `dsp test --nemesis`.',

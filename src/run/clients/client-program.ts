@@ -7,13 +7,14 @@ import { join } from 'node:path';
 import { ClientPool } from '../client-programs/pool.ts';
 import { connectThrough } from '../client-programs/session.ts';
 import { environmentError, messageOf, usageError } from '../../core/errors.ts';
+import { commandLoadOf } from '../../core/model/command-load.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import type { ClientProgram } from '../../core/seams/client-program.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import type { System } from '../../core/seams/system.ts';
 import { shown } from '../../core/text/shown.ts';
 import { clientNodes, topologyOf } from '../../core/model/topology.ts';
-import { modeTraitsOf } from '../../core/model/mode-traits.ts';
+import { modeNameOf, modeTraitsOf } from '../../core/model/mode-traits.ts';
 import { isCommand } from '../../config/definitions/check-definition.ts';
 import { refuseMissingProgram } from '../../runtimes/process/find-program.ts';
 import { runFiles } from '../../store/run-folder.ts';
@@ -45,13 +46,14 @@ interface Context {
 /** The number of clients is limited, because each may need a process. */
 const concurrencyMax = 250;
 
-/** Undefined for a system with any other `connect`. */
+/** Undefined for a system with any other `connect`, and where a command is the load. */
 export async function startClientProgram(
   plan: Plan,
   { definitions, folder, log, signal }: Context,
 ): Promise<RunningProgram | undefined> {
   const program = definitions.systems[plan.system]?.clientProgram;
-  if (program === undefined) return undefined;
+  if (program === undefined || (modeNameOf(plan) === 'sweep' && commandLoadOf(plan)))
+    return undefined;
   const { system, concurrency, operationTimeoutMs, readyTimeoutMs } = plan;
   if (concurrency > concurrencyMax)
     throw usageError(

@@ -26,8 +26,8 @@ export interface Clients {
   readonly faults: ClientFaults;
   readonly placement: ClientPlacement;
   readonly padding?: ValuePadding | undefined;
-  /** Opens the client of a process that runs on the thread. */
-  open(process: ProcessId, thread: number): Promise<Client>;
+  /** Opens the client of a process that runs on the thread. A mode with its own replaces this. */
+  open: (process: ProcessId, thread: number) => Promise<Client>;
   /** Makes thread t use node t + `offset`, whichever node leads: for reads that compare nodes. */
   pinToNodes(offset: number): void;
   /** Makes every thread open a new session for its next operation. */

@@ -1,4 +1,5 @@
 /** Plans the first round of a sweep for another workload, on a cluster of its own. */
+import { sweepCommand } from '../../core/model/command-load.ts';
 import { modeNameOf } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { sweepScenario } from '../../core/model/scenarios.ts';
@@ -30,7 +31,9 @@ export function planForWorkload(whole: Plan, workload: string, definitions: Defi
 
 /** Names the workloads that the system's promises need, unless an option has chosen. */
 export function withNeededWorkloads(plan: Plan, definitions: Definitions): Plan {
-  const isChosen = [sweepWorkloads, sweepOnly, sweepScenario].some((name) => name in plan.options);
+  const isChosen = [sweepWorkloads, sweepOnly, sweepScenario, sweepCommand].some(
+    (name) => name in plan.options,
+  );
   if (modeNameOf(plan) !== 'sweep' || isChosen) return plan;
   const needed = workloadsNeededBy(resolvePlan(plan, definitions), definitions).join();
   return needed === '' ? plan : { ...plan, options: { ...plan.options, [sweepWorkloads]: needed } };

@@ -7,10 +7,10 @@ import { assertionFinding } from '../../../checkers/assertions.ts';
 import {
   assertionFailed,
   assertionKey,
-  type AssertionReport,
   assertionTotals,
   type AssertionTotals,
   type Goal,
+  isViolation,
 } from '../../core/model/assertions.ts';
 import type { Rules } from '../../core/model/rules.ts';
 import { present } from '../../core/data/present.ts';
@@ -81,6 +81,3 @@ export function recordAssertions(
   };
   return { [Symbol.dispose]: end };
 }
-
-const isViolation = ({ kind, condition }: AssertionReport): boolean =>
-  kind === 'always' ? condition === false : kind === 'unreachable' && condition !== undefined;

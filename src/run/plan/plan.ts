@@ -6,11 +6,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import { makeChecker } from '../../../checkers/registry.ts';
 import { invariantNamesOf } from '../../../nodes/patterns/registry.ts';
+import { command } from '../../../workloads/command.ts';
 import { needsConfig } from '../../config/definitions/checker-of-spec.ts';
 import type { Settings } from '../../config/settings.ts';
 import { present } from '../../core/data/present.ts';
 import { usageError } from '../../core/errors.ts';
 import { diskModelOf } from '../../core/faults/disk-model.ts';
+import { commandLoadOf } from '../../core/model/command-load.ts';
 import { modeTraitsOf, trafficOf } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { nameOfRole, usesEnv } from '../../core/model/roles.ts';
@@ -72,6 +74,7 @@ function planWith(roles: Plan['roles'], settings: Settings, definitions: Definit
     version: 1,
     ...settings,
     ...present({ roles }),
+    ...(hasCommandLoad(settings, definitions) && { workload: command.name }),
     ...(definition.firstNode?.(settings.options) === 0 && { firstNode: 0 }),
     ...(isSweep(settings.nemeses, definitions) && { sweep: { fixed: fixedSettings(settings) } }),
     // The version of the run procedure, so that later versions of dsp can replay this plan
@@ -146,7 +149,9 @@ export function resolvePlan(plan: PlanNames, definitions: Definitions): Resolved
   const defined = lookUp('--system', plan.system, definitions.systems);
   const system = withPlannedPorts(withPlannedGroups(defined, plan), plan.roles);
   const traffic = trafficOf(plan) && definitions.traffic;
-  const workload = traffic?.workload ?? lookUp('--workload', plan.workload, definitions.workloads);
+  const workload = hasCommandLoad(plan, definitions)
+    ? command
+    : (traffic?.workload ?? lookUp('--workload', plan.workload, definitions.workloads));
   const runtime = runtimeOf(plan);
   if (isSweep(plan.nemeses, definitions)) {
     const settings = {
@@ -172,6 +177,12 @@ export function resolvePlan(plan: PlanNames, definitions: Definitions): Resolved
     ...(traffic && { traffic }),
   };
 }
+
+/** The option may come from a configuration file, which also serves runs that are not sweeps. */
+const hasCommandLoad = (
+  plan: Pick<PlanNames, 'nemeses' | 'options'>,
+  definitions: Definitions,
+): boolean => commandLoadOf(plan) !== undefined && isSweep(plan.nemeses, definitions);
 
 export const runtimeOf = (plan: Pick<Plan, 'runtime'>): RuntimeEntry =>
   lookUp<RuntimeEntry>('--runtime', plan.runtime, runtimes);
@@ -301,7 +312,7 @@ function validateCalls({ system, workload }: ResolvedPlan, { workloads }: Defini
   throw usageError(
     `--workload: ${workload.name} needs ${missingCalls(workload, system)}, which ${system.name} does not offer`,
     possible.length === 0
-      ? 'offers: [...] of the system names the calls that its sessions have'
+      ? 'give your own stress tool or tests as the load, with dsp sweep -- COMMAND; or write a client, and name its calls in offers: [...] of the system'
       : `workloads for ${system.name}: ${possible.map((each) => each.name).join(', ')}`,
   );
 }

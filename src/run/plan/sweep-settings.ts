@@ -7,6 +7,11 @@ import { configSchema } from '../../config/schema.ts';
 import { settingsFromConfig, type Settings } from '../../config/settings.ts';
 import { usageError } from '../../core/errors.ts';
 import { diskModelOption } from '../../core/faults/disk-model.ts';
+import {
+  sweepCommand,
+  sweepCommandAssertion,
+  sweepCommandProgress,
+} from '../../core/model/command-load.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { survivableFaults } from '../../core/model/promises.ts';
 import { sweepScenario } from '../../core/model/scenarios.ts';
@@ -106,6 +111,10 @@ export const sweepEntry = {
       "true: advance a service's clocks at the end, if jobs still wait for their leases [if a role has no ports]",
     [sweepForwardLinks]:
       "false: a cluster's links pass their proxies also in the steps that need none [true]",
+    [sweepCommand]: 'the command or the test template that is the load, as after -- [none]',
+    [sweepCommandProgress]:
+      'a pattern for a line that the command prints only after a success [none]',
+    [sweepCommandAssertion]: 'a pattern for a line of the command that is a violation [none]',
     ...diskModelOption,
   },
 };

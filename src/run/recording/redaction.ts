@@ -7,6 +7,8 @@
  */
 import { dirname } from 'node:path';
 import { type Entry, isClient } from '../../core/history/entry.ts';
+import { commandLoadOf, sweepCommand } from '../../core/model/command-load.ts';
+import { shellWords } from '../../core/text/shell-words.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { present } from '../../core/data/present.ts';
 import { trafficOf } from '../../core/model/mode-traits.ts';
@@ -51,6 +53,7 @@ export function beginRedaction(plan: Plan, definitions: Definitions): Disposable
   redactor().learn(options);
   for (const traffic of [trafficOf(plan), definitions.traffic?.settings])
     redactArguments(traffic?.command ?? []);
+  redactArguments(shellWords(commandLoadOf(plan) ?? ''));
   // A role's `stepped` describes a real database server that the simulator can run.
   for (const { stepped: databaseServer } of Object.values(roles))
     for (const secret of databaseServer?.secrets ?? []) redactor().addSecret(secret);
@@ -63,11 +66,18 @@ export function beginRedaction(plan: Plan, definitions: Definitions): Disposable
  */
 export const secretOptionWarnings = (options: Plan['options']): string[] =>
   Object.entries(options)
-    .filter(([name, value]) => redactor().data(value, redactor().names.secrecyOf(name)) !== value)
+    .filter(([name, value]) => looksSecret(name, value))
     .map(
       ([name]) =>
         `the option ${name} looks secret, and plans and regression tests store options unredacted: pass it in an environment variable`,
     );
+
+function looksSecret(name: string, value: string): boolean {
+  if (name !== sweepCommand)
+    return redactor().data(value, redactor().names.secrecyOf(name)) !== value;
+  const words = shellWords(value);
+  return redactArguments(words).some((word, index) => word !== words[index]);
+}
 
 /**
  * Whether operations may contain the user's data. dsp's own workloads only write and read values

@@ -3,6 +3,7 @@ import { headlineAndRest } from '../../core/text/sentences.ts';
 import { fields } from '../../core/data/fields.ts';
 import { namesIn } from '../../core/faults/fault-aim.ts';
 import { grouped } from '../../core/text/numbers.ts';
+import { commandChecker } from '../../core/model/command-load.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import {
   type CheckResult,
@@ -83,7 +84,10 @@ const quotesLog = new Set([
 function describeCoverage({ plan, deciding, findings, counts, keys, shortfall }: Judged): string {
   const explored = deciding.find(({ checker }) => checker === 'explore');
   if (explored !== undefined) return explored.summary;
-  const succeeded = `${grouped(counts.ok)} of ${quantity(counts.operations, 'operation')} succeeded`;
+  // A command that exits with 0 need not have succeeded.
+  const succeeded =
+    deciding.find(({ checker }) => checker === commandChecker)?.summary ??
+    `${grouped(counts.ok)} of ${quantity(counts.operations, 'operation')} succeeded`;
   const sweep = deciding.find(({ checker }) => checker === sweepName);
   const shard = shardOf({ options: plan.options ?? {} });
   const part = jobOf(plan) ? 'some of the steps' : shard && `shard ${shardName(shard)}`;

@@ -129,6 +129,7 @@ const typesWithSpan = new Set([
   ...breachTypes,
   'stall',
   'retry-storm',
+  'command-keeps-failing',
   'unreadable-key',
   'unwritable-key',
   'failing-watch',

@@ -196,7 +196,9 @@ function inconclusiveOutcome(
   // `once` is the check that each action took effect exactly once. An `unfinished` result might
   // have passed with more time.
   const results = [...invariants, ...actionMarks(marks, 'once')];
-  const reasons = [
+  const reasons: (string | false)[] = [
+    findings.find(({ type }) => type === 'no-progress' || type === 'check-undecided')?.summary ??
+      false,
     ended.recoverySeconds === undefined && 'recovery was not confirmed',
     ended.isInspected !== true && 'once or an invariant gave no result',
     hasWeakened(
@@ -209,6 +211,7 @@ function inconclusiveOutcome(
       'idle-in-transaction',
       'stall',
       'retry-storm',
+      'command-keeps-failing',
       'unexpected-exit',
       ...damageTypes,
       ...breachTypes,

@@ -8,9 +8,15 @@
  */
 import { type FSWatcher, linkSync, renameSync, rmSync, watch } from 'node:fs';
 import { join } from 'node:path';
+import { outputVariable } from '../../assert/protocol.ts';
 import { OutputFile } from './output-file.ts';
 
 export const outputName = 'current.jsonl';
+
+/** Makes an SDK write its assertions into the folder. */
+export const outputVariables = (folder: string): Record<string, string> => ({
+  [outputVariable]: join(folder, outputName),
+});
 
 /**
  * Limits rotations, because each file needs a descriptor. Later processes share one file, in which

@@ -10,11 +10,20 @@ import { hidingSockets } from '../user-databases/host-sockets.ts';
 import { asCallingUser, noTestMounts } from './available.ts';
 import type { SandboxSpec } from './spec.ts';
 
-/** `names` are those of the egress policy. The mounted files are written to `folder`. */
-export function isolatedMounts(
+export const isolatedMounts = (
   spec: SandboxSpec,
   names: readonly string[],
   folder: string,
+): readonly string[] => withOwnNames(names, folder, [...hidingSockets(spec), ...asCallingUser()]);
+
+/**
+ * `names` are those of the egress policy. The mounted files are written to `folder`, and the prefix
+ * `inner` runs as root of the new mount namespace.
+ */
+export function withOwnNames(
+  names: readonly string[],
+  folder: string,
+  inner: readonly string[],
 ): readonly string[] {
   // Java binds to the address of the host's name, which must therefore exist in this network.
   const ownName = hostname().toLowerCase();
@@ -26,11 +35,7 @@ export function isolatedMounts(
   ];
   const hostsFile = join(folder, 'hosts');
   writeFileSync(hostsFile, `${lines.join('\n')}\n`);
-  return underHostsFile(hostsFile, [
-    ...withGuardAsResolver(join(folder, 'resolv.conf')),
-    ...hidingSockets(spec),
-    ...asCallingUser(),
-  ]);
+  return underHostsFile(hostsFile, [...withGuardAsResolver(join(folder, 'resolv.conf')), ...inner]);
 }
 
 /** In the host's network, the sockets are still hidden where that is possible. */

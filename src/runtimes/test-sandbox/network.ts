@@ -7,7 +7,7 @@ import { environmentError, messageOf } from '../../core/errors.ts';
 import type { ProgramSupervisor } from '../../core/host/user-program.ts';
 import type { BlockedTarget } from '../../core/model/blocked-calls.ts';
 import { attachGuard, type GuardConfig } from '../network/egress/guard.ts';
-import type { Boundary } from '../network/egress/policy.ts';
+import type { Boundary, EgressPolicy } from '../network/egress/policy.ts';
 import { inNetwork, inNetworkOf, openNamespaces } from '../network/namespaces/namespaces.ts';
 import { spawnGuard } from '../network/namespaces/spawn-guard.ts';
 import { publishMockPorts } from './mock-ports.ts';
@@ -23,25 +23,42 @@ export interface TestNetwork extends Disposable {
 }
 
 /** RFC 7335 reserves these addresses for use within one host. */
-const boundary: Boundary = { subnet: '192.0.0.0/30', hostAddress: '192.0.0.1' };
+export const boundary: Boundary = { subnet: '192.0.0.0/30', hostAddress: '192.0.0.1' };
 const ownAddress = '192.0.0.2/30';
 
-/** Resolves when the firewall has been read back. Its processes end with the supervisor. */
-export async function openTestNetwork(
+/** Its loopback has the ports of the tests' mocks. */
+export const openTestNetwork = (
   spec: SandboxSpec,
   supervisor: ProgramSupervisor,
+): Promise<TestNetwork> =>
+  openClosedNetwork(supervisor, spec.warn, async ({ prefix, resources, onSpawn }) => {
+    const mocks = resources.use(await publishMockPorts(spec.system.outside ?? [], prefix, onSpawn));
+    return testPolicy(spec, boundary, mocks.ports);
+  });
+
+/** A network before its firewall is installed. `resources` end with it. */
+interface OpenNetwork {
+  readonly prefix: readonly string[];
+  readonly resources: DisposableStack;
+  readonly onSpawn: (pid: number) => void;
+}
+
+/** Resolves when the firewall has been read back. Its processes end with the supervisor. */
+export async function openClosedNetwork(
+  supervisor: ProgramSupervisor,
+  warn: (line: string) => void,
+  policyOf: (network: OpenNetwork) => Promise<EgressPolicy>,
 ): Promise<TestNetwork> {
   const onSpawn = (pid: number): void => supervisor.started(pid, 'network of the test command');
   const { hub: keeper } = await openNamespaces([], onSpawn);
   const prefix = inNetworkOf(keeper);
   using starting = new DisposableStack();
-  const mocks = starting.use(await publishMockPorts(spec.system.outside ?? [], prefix, onSpawn));
-  const policy = testPolicy(spec, boundary, mocks.ports);
+  const policy = await policyOf({ prefix, resources: starting, onSpawn });
   const ports = new Set(policy.routes.map(({ target }) => target.port));
   await inNetwork(keeper, ['sh', '-ec', setUpScript, 'sh', [...ports].join()]);
   const config = JSON.stringify({ ...policy, hosts: [] } satisfies GuardConfig);
   const running = await spawnGuard(keeper, config, onSpawn);
-  const guard = starting.use(attachGuard(running, policy.routes, spec.warn));
+  const guard = starting.use(attachGuard(running, policy.routes, warn));
   await guard.blocked().catch((cause: unknown) => {
     throw environmentError(`cannot close the network of the test command: ${messageOf(cause)}`);
   });
@@ -51,7 +68,7 @@ export async function openTestNetwork(
     names: policy.names,
     blocked: () =>
       guard.blocked().catch((cause: unknown) => {
-        spec.warn(`cannot list the blocked calls of the test command: ${messageOf(cause)}`);
+        warn(`cannot list the blocked calls of the test command: ${messageOf(cause)}`);
         return [];
       }),
     [Symbol.dispose]: () => started.dispose(),

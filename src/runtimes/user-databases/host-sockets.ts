@@ -14,6 +14,12 @@ export function hidingSockets(spec: Guarded): readonly string[] {
   return paths.length === 0 ? [] : ['sh', '-c', hide, 'sh', ...paths, '--'];
 }
 
+/** Like `hidingSockets`, for any system, and also for the daemons that start containers. */
+export function hidingServerSockets(): readonly string[] {
+  const daemons = globSync('/run/{docker.sock,podman/podman.sock,containerd/containerd.sock}');
+  return ['sh', '-c', hide, 'sh', ...databaseSockets(), ...daemons, '--'];
+}
+
 /** The list is cached at a run's first call, before any of its nodes has created a socket. */
 export function socketsToHide(spec: Guarded): readonly string[] {
   if (!hasDatabaseRole(spec.system)) return [];

@@ -1,10 +1,10 @@
 /** Runs a team's own tests against the recorder, and leaves none of their processes behind. */
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import type { Readable } from 'node:stream';
 import { setTimeout as wait } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
 import { DspError, messageOf, usageError } from '../../core/errors.ts';
+import { readLines } from '../../core/host/output-lines.ts';
 import { programState } from '../../core/host/program-state.ts';
 import { startUserProgram } from '../../core/host/user-program.ts';
 import { type TestSandbox, testCommandName } from '../../core/seams/test-sandbox.ts';
@@ -29,7 +29,6 @@ export interface TestCommandOptions {
 /** Cypress and Playwright read the last two without any configuration. */
 const urlVariables = ['BASE_URL', 'CYPRESS_BASE_URL', 'PLAYWRIGHT_TEST_BASE_URL'];
 const hintLinesMax = 6;
-const lineLengthMax = 2 ** 16;
 /** A process of another user cannot be ended, and may keep the output open. */
 const outputWaitMs = 500;
 
@@ -145,20 +144,4 @@ function requireProgram(program: string, searched: string, folder: string): void
     `the test command ${program} was not found`,
     needsShell ? "dsp runs it without a shell; for one, write sh -c 'COMMAND'" : undefined,
   );
-}
-
-/** Unlike `readline`, it bounds a line that never ends, such as a progress bar. */
-function readLines(output: Readable, onLine: (line: string) => void): Promise<void> {
-  let rest = '';
-  output.setEncoding('utf8').on('data', (chunk: string) => {
-    const lines = (rest + chunk).split(/\r?\n/);
-    rest = lines.at(-1)!.length > lineLengthMax ? '' : lines.pop()!;
-    for (const line of lines) onLine(line);
-  });
-  return new Promise((resolve) => {
-    output.on('close', () => {
-      if (rest !== '') onLine(rest);
-      resolve();
-    });
-  });
 }

@@ -5,8 +5,8 @@
 import { clientsHost, type NodeId } from '../../../core/model/ids.ts';
 import { nodesOnOneHost, ownedPorts } from '../../../core/model/node-addresses.ts';
 import { clientPortsOf, type Deployment, hostNamesOf, roleAt } from '../../../core/model/roles.ts';
-import { receiversOf } from '../../../core/model/topology.ts';
-import type { Address, NodeAddress } from '../../../core/seams/system.ts';
+import { clientNodes, receiversOf } from '../../../core/model/topology.ts';
+import type { Address, ClientRoute, NodeAddress } from '../../../core/seams/system.ts';
 import { type Guarded, isAllowed, isLocalhost } from '../../user-databases/stray-addresses.ts';
 import { isThisHost } from '../egress/policy.ts';
 import { localhostAddress } from '../views/view.ts';
@@ -18,6 +18,11 @@ export interface Directory {
   route(address: Address): Address | Error | undefined;
 }
 
+export interface FullDirectory extends Directory {
+  /** Every address of a client port. A name or a port of several nodes leads to the first. */
+  list(): readonly ClientRoute[];
+}
+
 export interface KnownAddresses {
   /** The address of the clients' link to the node. */
   client(node: NodeId): NodeAddress;
@@ -25,7 +30,7 @@ export interface KnownAddresses {
   readonly advertised?: ((node: NodeId) => string) | undefined;
 }
 
-export function directoryOf(spec: Guarded, addresses: KnownAddresses): Directory {
+export function directoryOf(spec: Guarded, addresses: KnownAddresses): FullDirectory {
   const nodes = spec.topology.roles
     .filter(({ listens, external }) => listens && !external)
     .flatMap((role) => role.nodes);
@@ -56,7 +61,31 @@ export function directoryOf(spec: Guarded, addresses: KnownAddresses): Directory
   };
   const isLink = ({ host, port }: Address): boolean =>
     nodes.some((node) => linksOf(node).some((link) => link.host === host && link.port === port));
+  const routesOf = (
+    { node, port }: NodePort,
+    hosts: readonly string[],
+    at = port,
+  ): ClientRoute[] => {
+    const link = linkTo(node, port);
+    return link ? hosts.map((host) => ({ host, port: at, node, link })) : [];
+  };
   return {
+    list() {
+      const served = receiversOf(spec.topology, clientsHost).filter((node) => nodes.includes(node));
+      const ordered = [...new Set([...clientNodes(spec.topology), ...served])];
+      const published = [...atLocalhost].filter(([, { node }]) => served.includes(node));
+      const routes = [
+        ...published.flatMap(([at, target]) => routesOf(target, ['localhost'], at)),
+        ...ordered.flatMap((node) => {
+          const ipAddresses = [ipAddressOf(node), addresses.advertised?.(node) ?? []].flat();
+          const hosts = [...names.get(node)!, ...ipAddresses, 'localhost'];
+          const ports = clientPortsOf(roleAt(spec, node).ports);
+          return ports.flatMap((port) => routesOf({ node, port }, hosts));
+        }),
+      ];
+      const byAddress = Map.groupBy(routes, ({ host, port }) => `${host} ${port}`);
+      return Array.from(byAddress.values(), ([first]) => first!);
+    },
     resolve(name) {
       const [node] = named(name);
       const address = { host: name, port: 0 };

@@ -1,0 +1,103 @@
+/**
+ * The `commands` checker judges a sweep whose load is the project's own commands. The sweep has
+ * recorded as marks which assertions and checks failed, and whether progress resumed after healing.
+ */
+import { fields } from '../src/core/data/fields.ts';
+import { namesIn } from '../src/core/faults/fault-aim.ts';
+import { effectNotes, notTested } from '../src/core/findings/effect-notes.ts';
+import { combine, type Finding, invalid, unknown, valid } from '../src/core/findings/verdict.ts';
+import { marksIn } from '../src/core/history/entry-columns.ts';
+import { type Entry, phaseProcess } from '../src/core/history/entry.ts';
+import { eachOperation } from '../src/core/history/operation.ts';
+import {
+  commandChecker,
+  commandProblem,
+  type CommandProblem,
+  commandsMeasured,
+  sweepCommandAssertion,
+  violationKinds,
+} from '../src/core/model/command-load.ts';
+import { messageTitle } from '../src/core/text/log-message.ts';
+import { countOutcomes } from './availability/counts.ts';
+import { settlementOf } from './availability/settlement.ts';
+import { counted } from './claims/shown.ts';
+import type { NamedChecker } from './spec.ts';
+
+export const commands: NamedChecker = {
+  name: commandChecker,
+  description: "the project's commands made progress after each step, and their checks passed",
+  spec: { checker: commandChecker },
+  check({ history }) {
+    const marks = marksIn(history);
+    const named = (name: string): Entry[] =>
+      marks.filter(({ process, f }) => process === phaseProcess && f === name);
+    const [measured] = named(commandsMeasured);
+    const problems = named(commandProblem).map(commandFinding);
+    const settlement = settlementOf(marks);
+    const { ok, fail, info } = countOutcomes(eachOperation(history)).all;
+    const verdicts = problems.map(({ kind }) =>
+      kind === 'note' ? unknown('undecided') : invalid(kind),
+    );
+    const first = problems.find(({ kind }) => kind !== 'note') ?? problems[0];
+    const progress = measured
+      ? `the commands made progress after each step, in ${counted(ok + fail + info, 'run')}`
+      : 'no command was seen to work without a fault';
+    return {
+      checker: commandChecker,
+      verdict: combine([
+        measured || settlement ? valid : unknown('vacuous'),
+        settlement?.verdict ?? valid,
+        ...verdicts,
+      ]),
+      summary: first?.summary ?? settlement?.summary ?? progress,
+      findings: [
+        ...problems,
+        ...(settlement?.findings ?? []),
+        ...(measured ? limitsOf(fields(measured.value), fail + info) : []),
+      ],
+    };
+  },
+};
+
+function commandFinding({ value, index, timeNs }: Entry): Finding {
+  const { type, command, summary, lines, log, assertion, fromNs } = fields(
+    value,
+  ) as Partial<CommandProblem>;
+  const quoted = namesIn(lines).map((line) => `It printed: ${line}`);
+  return {
+    type: String(type),
+    title: messageTitle(String(assertion?.message ?? command)),
+    kind: violationKinds[type!] ?? 'note',
+    summary: String(summary),
+    story: [...quoted, ...(log ? [`Its output is in the run's ${log}.`] : [])],
+    entries: [index],
+    details: { fromNs, toNs: timeNs },
+  };
+}
+
+const note = (type: string, summary: string): Finding => ({
+  type,
+  kind: 'note',
+  summary,
+  entries: [],
+});
+
+/** What a pass means, and what it does not. */
+function limitsOf(measured: Readonly<Record<string, unknown>>, failedRuns: number): Finding[] {
+  const checks = namesIn(measured['checks']);
+  const unused = namesIn(measured['unusedNodes']);
+  const shown = [...namesIn(measured['signs']), ...checks.map((name) => `${name} passed`)];
+  const hasOracle = checks.length > 0 || measured['hasAssertions'] === true;
+  const untested = [
+    hasOracle
+      ? 'lost writes, stale reads and isolation, beyond what the commands check; a client lets dsp check every operation'
+      : 'whether any result was right, since the commands have no check and no assertion; a client finds lost writes and stale reads',
+    failedRuns > 0 &&
+      `why ${counted(failedRuns, 'run')} failed around a fault; --option ${sweepCommandAssertion}=PATTERN makes a line of output a violation`,
+    unused.length > 0 && `requests at ${unused.join(', ')}, which got none without a fault`,
+  ];
+  return [
+    note(effectNotes.checked, `after each step, ${shown.join(', ')}`),
+    ...untested.filter((each) => each !== false).map((summary) => note(notTested, summary)),
+  ];
+}

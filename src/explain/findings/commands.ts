@@ -1,0 +1,30 @@
+/** The findings of a sweep whose load is the project's own commands. */
+import type { FindingGroup } from './description.ts';
+
+export const commandFindings: FindingGroup = {
+  source: 'commands that are the load',
+  effect: 'safety',
+  next: "Read the command's output in the run's folder `commands`.",
+  page: 'docs/guides/command-load.md#the-verdict',
+  types: {
+    'command-assertion':
+      'A command reported a false assertion through an SDK, or printed a line that matches `sweep.command-assertion`',
+    'check-failed':
+      'An `eventually_` or `finally_` command failed after healing, and kept failing for the recovery bound',
+    'command-keeps-failing': {
+      what: 'A command that passed without faults kept failing after healing',
+      effect: 'liveness',
+    },
+    'no-progress': {
+      what: 'The commands exited with 0 after healing, but a sign of their progress did not return',
+      effect: 'unknown',
+      next: "Read the nodes' logs for refused writes. If the nodes only need longer, raise `--recovery-bound-seconds`.",
+      page: 'docs/guides/command-load.md#progress',
+    },
+    'check-undecided': {
+      what: 'A check hung, or failed and then passed, or the assertions of a command could not be read',
+      effect: 'unknown',
+      next: 'Let the check wait until the nodes agree, and give its requests a timeout.',
+    },
+  },
+};

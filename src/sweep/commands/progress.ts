@@ -1,0 +1,81 @@
+/**
+ * Decides whether the commands make progress. Drivers exit with 0 on errors, so that needs signs
+ * from elsewhere: every sign that each round without a fault has shown must recur after healing.
+ */
+import { shortened } from '../../core/text/visible-text.ts';
+import type { WriteTally } from './requests.ts';
+import type { CommandResult } from './runner.ts';
+
+/** A period in which commands ran without a fault. */
+export interface Round {
+  readonly results: readonly CommandResult[];
+  readonly writes: WriteTally;
+  /** Zero where dsp does not serve the disks. */
+  readonly diskWrites: number;
+  readonly seconds: number;
+}
+
+const signs = {
+  accepted: 'the nodes accepted writes',
+  stored: 'the nodes wrote to their disks',
+  printed: 'the output matched the pattern of progress',
+};
+
+/** Timers and heartbeats write too. A round must exceed them, and have a share of its usual. */
+const disk = { idleFactor: 3, usualShareMin: 0.1 };
+
+export class Progress {
+  /** As clauses. */
+  readonly signs: readonly string[];
+  readonly #idleWritesPerSecond: number;
+  readonly #diskWritesMin: number;
+  /** The kinds of writes that were accepted without a fault, and never refused. */
+  readonly #reliableKinds: ReadonlySet<string>;
+
+  constructor(calm: readonly Round[], idleWritesPerSecond: number) {
+    this.#idleWritesPerSecond = idleWritesPerSecond;
+    this.#diskWritesMin = disk.usualShareMin * Math.min(...calm.map((each) => each.diskWrites));
+    const ofRounds = calm.map((round) => this.signsIn(round));
+    this.signs = [...ofRounds.reduce((common, each) => common.intersection(each))];
+    const refused = new Set(calm.flatMap(({ writes }) => [...writes.refused.keys()]));
+    this.#reliableKinds = new Set(calm.flatMap(({ writes }) => [...writes.accepted])).difference(
+      refused,
+    );
+  }
+
+  /** A goal may be met by a driver that has reached no node, so goals alone are not enough. */
+  get isProof(): boolean {
+    return this.signs.some(provesProgress);
+  }
+
+  get showsPattern(): boolean {
+    return this.signs.includes(signs.printed);
+  }
+
+  signsIn({ results, writes, diskWrites, seconds }: Round): Set<string> {
+    const idleWrites = disk.idleFactor * this.#idleWritesPerSecond * seconds;
+    const goals = results
+      .flatMap(({ reports }) => reports)
+      .filter(({ kind, condition }) =>
+        kind === 'sometimes' ? condition === true : kind === 'reachable' && condition !== undefined,
+      );
+    return new Set([
+      ...(writes.hasDurableWrite ? [signs.accepted] : []),
+      ...(diskWrites > Math.max(idleWrites, this.#diskWritesMin) ? [signs.stored] : []),
+      ...(results.some(({ showsProgress }) => showsProgress) ? [signs.printed] : []),
+      ...goals.map(({ message }) => `"${message}" was met`),
+    ]);
+  }
+
+  /** What is lacking after this round and the signs `seen` since healing; undefined if nothing. */
+  whatLacks({ writes }: Round, seen: ReadonlySet<string>): string | undefined {
+    const refusal = writes.refused
+      .entries()
+      .find(([kind]) => this.#reliableKinds.has(kind) && !writes.accepted.has(kind));
+    if (refusal) return `every ${refusal[0]} was refused: ${shortened(refusal[1], 100)}`;
+    const lacking = this.signs.find((sign) => !seen.has(sign));
+    return lacking && `it was no longer seen that ${lacking}`;
+  }
+}
+
+export const provesProgress = (sign: string): boolean => Object.values(signs).includes(sign);

@@ -1,0 +1,108 @@
+/** The commands of one cluster: their sandbox, their load, and what is measured while they run. */
+import { join } from 'node:path';
+import { usageError } from '../../core/errors.ts';
+import type { BlockedTarget } from '../../core/model/blocked-calls.ts';
+import type { NodeId } from '../../core/model/ids.ts';
+import { formatOutside } from '../../core/model/outside.ts';
+import { addressAt, roleAt } from '../../core/model/roles.ts';
+import { clientNodes, faultNodes } from '../../core/model/topology.ts';
+import type { NodeAddress } from '../../core/seams/system.ts';
+import type { ActiveRun } from '../../run/phases/active-run.ts';
+import { openClosedSandbox } from '../../runtimes/test-sandbox/closed-sandbox.ts';
+import { runFiles } from '../../store/run-folder.ts';
+import type { StepControls } from '../controls.ts';
+import { CommandLoad } from './load.ts';
+import type { Round } from './progress.ts';
+import { CommandRequests, WriteTally } from './requests.ts';
+import { type CommandResult, CommandRunner } from './runner.ts';
+import { type CommandSettings, commandSettingsOf } from './settings.ts';
+
+/** What exists before the sweep's controls do. */
+export interface CommandHost extends AsyncDisposable {
+  readonly settings: CommandSettings;
+  readonly requests: CommandRequests;
+  readonly runner: CommandRunner;
+  blocked(): Promise<readonly BlockedTarget[]>;
+}
+
+export async function openCommandHost(run: ActiveRun): Promise<CommandHost> {
+  const { plan, resolved, cluster, runFolder } = run;
+  const settings = commandSettingsOf(plan, resolved);
+  await using starting = new AsyncDisposableStack();
+  const requests = starting.use(new CommandRequests());
+  const sandbox = starting.use(
+    await openClosedSandbox({
+      folder: join(runFolder, runFiles.commands),
+      workingFolder: process.cwd(),
+      routes: await requests.follow(cluster.clientRoutes!()),
+      outside: resolved.system.outside ?? [],
+      warn: (line) => run.warn?.(line),
+    }),
+  );
+  const started = starting.move();
+  return {
+    settings,
+    requests,
+    runner: new CommandRunner(sandbox, settings, runFolder),
+    blocked: () => sandbox.blocked(),
+    [Symbol.asyncDispose]: () => started.disposeAsync(),
+  };
+}
+
+export class CommandSession {
+  readonly run: ActiveRun;
+  readonly controls: StepControls;
+  readonly host: CommandHost;
+  readonly load: CommandLoad;
+  #starts = 0;
+
+  constructor(run: ActiveRun, controls: StepControls, host: CommandHost) {
+    this.run = run;
+    this.controls = controls;
+    this.host = host;
+    // Throws now if it is wrong, and not as the failure of an operation.
+    this.#nextVariables();
+    this.load = new CommandLoad(controls, host.settings, (command, stop) =>
+      host.runner.run(command, this.#nextVariables(), stop),
+    );
+    run.clients.open = async (_process, thread) => this.load.clientOf(thread);
+  }
+
+  /** Measures what the nodes accept and store during `work`. */
+  async measure(work: () => Promise<readonly CommandResult[]>): Promise<Round> {
+    const writes = (this.host.requests.writes = new WriteTally());
+    const seconds = this.controls.stopwatch();
+    const before = await this.#diskWrites();
+    const results = await work();
+    const diskWrites = (await this.#diskWrites()) - before;
+    this.host.requests.writes = new WriteTally();
+    return { results, writes, diskWrites, seconds: seconds() };
+  }
+
+  async #diskWrites(): Promise<number> {
+    const { disks, topology, unavailable } = this.run.cluster;
+    if (!disks?.writeCounts || unavailable?.['disks.lose-power'] !== undefined) return 0;
+    const counts = await Promise.all(faultNodes(topology).map(disks.writeCounts));
+    return counts.reduce((sum, { all }) => sum + all, 0);
+  }
+
+  /** The nodes that serve clients take turns. */
+  #nextVariables(): Readonly<Record<string, string>> {
+    const { plan, resolved, cluster } = this.run;
+    const { system } = resolved;
+    const { topology } = cluster;
+    const addressOf = (node: NodeId): NodeAddress =>
+      addressAt(node, roleAt({ system, topology }, node).ports);
+    const serving = clientNodes(topology).filter((each) => !system.withoutClients?.includes(each));
+    if (serving.length === 0) throw usageError(`no node of ${system.name} serves clients`);
+    const node = serving[this.#starts++ % serving.length]!;
+    const nodes = Object.fromEntries(serving.map((each) => [each, addressOf(each)]));
+    const address = addressOf(node);
+    return {
+      DSP_HOST: address.host,
+      DSP_PORT: String(address.port),
+      DSP_ADDRESSES: Object.values(nodes).map(formatOutside).join(),
+      ...system.commandEnvironment?.(address, { nodes, options: plan.options }),
+    };
+  }
+}
