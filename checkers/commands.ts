@@ -39,6 +39,7 @@ export const commands: NamedChecker = {
       kind === 'note' ? unknown('undecided') : invalid(kind),
     );
     const first = problems.find(({ kind }) => kind !== 'note') ?? problems[0];
+    const isClean = problems.length === 0 && settlement === undefined;
     const progress = measured
       ? `the commands made progress after each step, in ${counted(ok + fail + info, 'run')}`
       : 'no command was seen to work without a fault';
@@ -53,7 +54,7 @@ export const commands: NamedChecker = {
       findings: [
         ...problems,
         ...(settlement?.findings ?? []),
-        ...(measured ? limitsOf(fields(measured.value), fail + info) : []),
+        ...(measured && isClean ? limitsOf(fields(measured.value), fail + info) : []),
       ],
     };
   },

@@ -68,7 +68,7 @@ export class Try extends DspCommand {
     const { withSelection } = await import('../select-pattern.ts');
     const definitions = definitionsWith(resolved.file);
     const config = withSelection(resolved, flags, definitions);
-    const { plan, nextCommand } = tryoutPlan({ ...resolved, config }, definitions);
+    const { plan, nextCommand, nextEnding = '' } = tryoutPlan({ ...resolved, config }, definitions);
     printMessage(systemNotes([plan], definitions));
     announce([plan], definitions);
     printMessage(`trying ${plan.system} · ${describeCluster(plan)} · ${plan.runtime}`);
@@ -82,7 +82,7 @@ export class Try extends DspCommand {
         onWarning: printMessage,
         onResult: (stage, result) => print(stageLines(stage, result)),
       });
-      if (failure === undefined) print(closingLines(this.#withSameFlags(nextCommand)));
+      if (failure === undefined) print(closingLines(this.#withSameFlags(nextCommand) + nextEnding));
       else print(failureLines(failure, this.#withSameFlags(['try'])));
       return failure?.exitStatus ?? exitStatus.valid;
     } catch (thrown) {

@@ -43,6 +43,9 @@ export function explanationOf({
     )
   )
     return ['Next: fix the assertion, and repeat the run.'];
+  const aboutCommands = findings.find((each) => each.type in commandAdvice);
+  if (reason === 'undecided' && aboutCommands !== undefined)
+    return [...(aboutCommands.story ?? []), `Next: ${commandAdvice[aboutCommands.type]}.`];
   const patterns = checks.find(({ checker }) => checker === 'patterns');
   if (reason === 'vacuous' && patterns?.summary === summary)
     return [
@@ -70,6 +73,13 @@ export function explanationOf({
   const advice = Object.entries(nextSteps).find(([name]) => name === reason)?.[1];
   return verdict === 'unknown' && advice !== undefined ? [`Next: ${advice}.`] : [];
 }
+
+const commandAdvice: Readonly<Record<string, string>> = {
+  'no-progress':
+    "look for refused writes in the nodes' logs; if the nodes only need longer, raise --recovery-bound-seconds",
+  'check-undecided':
+    'let the check wait until the nodes agree, and give its requests a timeout (more in docs/guides/command-load.md)',
+};
 
 const nextSteps = {
   vacuous:

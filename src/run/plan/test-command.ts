@@ -6,6 +6,7 @@
  */
 import { configSchema } from '../../config/schema.ts';
 import { type Settings, settingsFromConfig } from '../../config/settings.ts';
+import { commandLoadOf, commandWorkload } from '../../core/model/command-load.ts';
 import { withoutShard } from '../../core/model/shard.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import { triggerSettings } from './bug-settings.ts';
@@ -21,8 +22,12 @@ export function testCommand(settings: Settings): string {
   const overriddenByBugs = settings.bugs.length === 0 ? [] : changedByBugs(settings);
   // `--scenario` implies the sweep and its only step.
   const { [sweepScenario]: scenario, 'sweep.only': _, ...options } = settings.options;
+  // The option with the command implies its workload.
+  const isCommandLoad =
+    settings.workload === commandWorkload && commandLoadOf(settings) !== undefined;
   const flags = Object.entries(flagValues).flatMap(([key, valuesIn]) => {
     if (scenario !== undefined && key === 'nemesis') return flagsOf('scenario', [scenario]);
+    if (key === 'workload' && isCommandLoad) return [];
     const values = valuesIn(scenario === undefined ? settings : { ...settings, options });
     if (configured.includes(key) || overriddenByBugs.includes(key))
       return values.length === 0 ? (emptyListFlags[key] ?? []) : flagsOf(key, values);

@@ -5,6 +5,7 @@ import type { PromiseResult } from '../../core/findings/promise-results.ts';
 import { statusOf } from '../../core/findings/sweep-account.ts';
 import type { StepResult } from '../../core/findings/sweep-table.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
+import { commandChecker } from '../../core/model/command-load.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { composedGroup } from '../../core/model/sweep.ts';
 import { whyUndecided } from '../../core/promises/checks.ts';
@@ -96,8 +97,12 @@ export const isJudgedIn = (
   promise: StatedPromise,
 ): boolean => isJudgedBy(promise, { name: workload, checks });
 
-const whyWorkloadCannot = (promise: StatedPromise, plan: Plan): string | undefined =>
-  isJudgedIn(plan, promise) ? undefined : `the workload ${plan.workload} could miss a violation`;
+function whyWorkloadCannot(promise: StatedPromise, plan: Plan): string | undefined {
+  if (isJudgedIn(plan, promise)) return undefined;
+  return plan.checks?.some(({ checker }) => checker === commandChecker)
+    ? 'dsp cannot tell whether the commands check it'
+    : `the workload ${plan.workload} could miss a violation`;
+}
 
 function whyInDoubt(
   { definition }: StatedPromise,

@@ -8,10 +8,15 @@ import { usesDatabases } from '../phases/unused-databases.ts';
 import { makeOfferedCalls } from './offered-calls.ts';
 import { checkRegisters, hasRegisters } from './registers.ts';
 import { skipped, type StageResult, TryoutProblem, worked } from './stage.ts';
+import { lacksClient } from './targets.ts';
 
 export async function tryCalls(run: ActiveRun): Promise<StageResult> {
   const { system, traffic } = run.resolved;
   if (traffic !== undefined) return skipped('there are no actions; dsp explore sends the traffic');
+  if (lacksClient(run))
+    return skipped(
+      'there is no client; dsp sweep --only calm -- COMMAND tries a command as the load',
+    );
   if (run.actions !== undefined) return tryActions(run);
   const returned = await makeOfferedCalls(run);
   const warnings = hasRegisters(run) ? await checkRegisters(run) : [];

@@ -7,7 +7,7 @@ import type { ActiveRun } from '../phases/active-run.ts';
 import { succeedsWithin } from './poll.ts';
 import { notJoinedHint } from './registers.ts';
 import { skipped, type StageResult, TryoutProblem, worked } from './stage.ts';
-import { noTargets, targetRoles } from './targets.ts';
+import { lacksClient, noTargets, targetRoles } from './targets.ts';
 
 /** How long members that replicate in the background get to contact each other. */
 const trafficSeconds = 5;
@@ -57,7 +57,9 @@ async function checkTraffic(run: ActiveRun): Promise<string[]> {
   if (silent.size === 0) return undeclared;
   const silence = `${[...silent].join(', ')} had no traffic with any other node`;
   const plansPartitions = resolved.nemeses.some(({ family }) => family === 'partition');
-  if (silent.size < members.length || !plansPartitions) return [...undeclared, silence];
+  // Some stores have no traffic without a load.
+  if (silent.size < members.length || !plansPartitions || lacksClient(run))
+    return [...undeclared, silence];
   throw new TryoutProblem(
     `the nodes seem not to be joined: ${undeclared[0] ?? silence}`,
     notJoinedHint,

@@ -5,7 +5,7 @@ import type { ActiveRun } from '../phases/active-run.ts';
 import { hasRegisters, hasSample } from './registers.ts';
 import { killAndRestart } from './restart.ts';
 import { skipped, type StageResult, TryoutProblem, worked } from './stage.ts';
-import { noTargets, targetRoles } from './targets.ts';
+import { lacksClient, noTargets, targetRoles } from './targets.ts';
 
 const dataHint =
   'give the server `dataFolder` in `command` or `environment`, `data` in `localCluster`, or a volume at its data in the Compose file';
@@ -19,6 +19,8 @@ export async function checkData(run: ActiveRun): Promise<StageResult> {
   const usage = await Promise.all(targets.map((node) => usesDisk(cluster, node)));
   const writers = targets.filter((_, index) => usage[index]);
   if (writers.length > 0) return worked(`written to the disk of ${writers.join(', ')}`);
+
+  if (lacksClient(run)) return skipped('no node wrote to its disk, but there was no load');
 
   // The data is in memory or in other files. Only files survive when all nodes are down at once.
   const canTell = hasRegisters(run) && !run.actions && targets.length === cluster.nodes.ids.length;

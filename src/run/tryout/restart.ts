@@ -12,7 +12,7 @@ import { performAt } from './caller.ts';
 import { succeedsWithin } from './poll.ts';
 import { skipped, type StageResult, TryoutProblem, worked } from './stage.ts';
 import { unsettledText } from './start.ts';
-import { noTargets, targetRoles } from './targets.ts';
+import { lacksClient, noTargets, targetRoles } from './targets.ts';
 
 const restartHint =
   '`command` and `environment` must also work on a disk that has data: look for a flag that bootstraps or joins a cluster, or a stale lock file; if they are right, dsp test --nemesis kill judges the system';
@@ -24,7 +24,7 @@ export async function tryRestart(run: ActiveRun): Promise<StageResult> {
   const nodes = members.slice(0, run.actions === undefined ? 2 : 1);
   for (const node of nodes) {
     await killAndRestart(run, [node]);
-    if (run.resolved.traffic === undefined) await untilServed(run, node);
+    if (run.resolved.traffic === undefined && !lacksClient(run)) await untilServed(run, node);
   }
   return worked(`${nodes.join(', then ')} came back after SIGKILL`);
 }

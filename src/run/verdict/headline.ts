@@ -52,7 +52,13 @@ export function headlineOf(judged: Judged): string {
   const reasons = deciding
     .filter((check) => describeVerdict(check.verdict) === describeVerdict(verdict))
     .map(({ summary }) => summary);
-  return [...new Set(reasons)].slice(0, reasonsMax).join('; ');
+  // The sweep's check quotes the reason of another, and adds the step.
+  const isQuoted = (reason: string): boolean =>
+    reasons.some((other) => other.endsWith(` was not tested: ${reason}`));
+  return [...new Set(reasons)]
+    .filter((each) => !isQuoted(each))
+    .slice(0, reasonsMax)
+    .join('; ');
 }
 
 /** The headline of a run that leads with this one of its `findings`. */

@@ -42,7 +42,7 @@ export async function openPrivateView(
   if (typeof holder === 'string')
     throw environmentError(
       `cannot give the command a private copy of the files: ${holder.trim().split('\n')[0]}`,
-      'that needs overlays, and without root Linux 5.11; dsp container has them',
+      'that needs overlay mounts, and Linux 5.11 if you are not root; or use dsp container',
     );
   return { prefix: inMountsOf(holder.pid, workingFolder), root: `/proc/${holder.pid}/root` };
 }

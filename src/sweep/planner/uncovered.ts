@@ -1,5 +1,6 @@
 /** Lists what no step of a whole sweep covers, so that every nemesis is either run or named. */
 import { nemeses } from '../../../nemeses/registry.ts';
+import { commandLoadOf } from '../../core/model/command-load.ts';
 import { unsweptFaults } from '../../run/sweeps/unswept-faults.ts';
 import { familiesOf, untriedStep, type UntriedSteps } from '../step-spec.ts';
 import type { Catalogue } from '../step.ts';
@@ -17,6 +18,12 @@ export function uncoveredBy(catalogue: Catalogue, system: SweptSystem): UntriedS
     ...listed.flatMap(({ flags }) => flags?.split(/[ ,]/) ?? []),
   ]);
   const others = Object.keys(nemeses).filter((family) => !covered.has(family));
+  // A command is the load only in a sweep.
+  if (commandLoadOf(system.plan) !== undefined)
+    return [
+      ...listed.map(({ flags: _flags, ...each }) => each),
+      untriedStep('other-faults', others.join(', '), 'dsp test --nemesis has them, with a client'),
+    ];
   const why = 'no step of this sweep injects them; try --nemesis NAME';
   return [...listed, untriedStep('other-faults', others.join(', '), why)];
 }
