@@ -20,7 +20,6 @@ import {
 import { messageTitle } from '../src/core/text/log-message.ts';
 import { countOutcomes } from './availability/counts.ts';
 import { settlementOf } from './availability/settlement.ts';
-import { counted } from './claims/shown.ts';
 import type { NamedChecker } from './spec.ts';
 
 export const commands: NamedChecker = {
@@ -34,14 +33,14 @@ export const commands: NamedChecker = {
     const [measured] = named(commandsMeasured);
     const problems = named(commandProblem).map(commandFinding);
     const settlement = settlementOf(marks);
-    const { ok, fail, info } = countOutcomes(eachOperation(history)).all;
+    const { fail, info } = countOutcomes(eachOperation(history)).all;
     const verdicts = problems.map(({ kind }) =>
       kind === 'note' ? unknown('undecided') : invalid(kind),
     );
     const first = problems.find(({ kind }) => kind !== 'note') ?? problems[0];
     const isClean = problems.length === 0 && settlement === undefined;
     const progress = measured
-      ? `the commands made progress after each step, in ${counted(ok + fail + info, 'run')}`
+      ? 'the commands made progress after each step'
       : 'no command was seen to work without a fault';
     return {
       checker: commandChecker,
@@ -87,18 +86,18 @@ const note = (type: string, summary: string): Finding => ({
 function limitsOf(measured: Readonly<Record<string, unknown>>, failedRuns: number): Finding[] {
   const checks = namesIn(measured['checks']);
   const unused = namesIn(measured['unusedNodes']);
-  const shown = [...namesIn(measured['signs']), ...checks.map((name) => `${name} passed`)];
+  const shown = [...checks.map((name) => `${name} passed`), ...namesIn(measured['signs'])];
   const hasOracle = checks.length > 0 || measured['hasAssertions'] === true;
   const untested = [
     hasOracle
-      ? 'lost writes, stale reads and isolation, beyond what the commands check; a client lets dsp check every operation'
-      : 'whether any result was right, since the commands have no check and no assertion; a client finds lost writes and stale reads',
+      ? 'lost writes and stale reads that the commands do not check; a client finds them'
+      : 'lost writes and wrong results: dsp saw no check or assertion; a client finds them',
     failedRuns > 0 &&
-      `why ${counted(failedRuns, 'run')} failed around a fault; --option ${sweepCommandAssertion}=PATTERN makes a line of output a violation`,
+      `why runs failed around the faults; the option ${sweepCommandAssertion} can judge that`,
     unused.length > 0 && `requests at ${unused.join(', ')}, which got none without a fault`,
   ];
   return [
-    note(effectNotes.checked, `after each step, ${shown.join(', ')}`),
+    note(effectNotes.checked, `after each step, whether ${shown.join(', ')}`),
     ...untested.filter((each) => each !== false).map((summary) => note(notTested, summary)),
   ];
 }

@@ -16,13 +16,13 @@ export const commandFindings: FindingGroup = {
       effect: 'liveness',
     },
     'no-progress': {
-      what: 'The commands exited with 0 after healing, but a sign of their progress did not return',
+      what: 'The commands exited with 0 after healing, but a sign of their progress did not return; or a singleton driver did not outlast the fault',
       effect: 'unknown',
       next: "Read the nodes' logs for refused writes. If the nodes only need longer, raise `--recovery-bound-seconds`.",
       page: 'docs/guides/command-load.md#progress',
     },
     'check-undecided': {
-      what: 'A check hung, or failed and then passed, or the assertions of a command could not be read',
+      what: 'A check hung, failed and then passed, or failed after a driver was cut short; or the assertions of a command could not be read',
       effect: 'unknown',
       next: 'Let the check wait until the nodes agree, and give its requests a timeout.',
     },

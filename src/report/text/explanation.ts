@@ -76,9 +76,9 @@ export function explanationOf({
 
 const commandAdvice: Readonly<Record<string, string>> = {
   'no-progress':
-    "look for refused writes in the nodes' logs; if the nodes only need longer, raise --recovery-bound-seconds",
+    "look for refused writes in the nodes' logs; raise --recovery-bound-seconds if they need longer, or let a singleton driver outlast the faults",
   'check-undecided':
-    'let the check wait until the nodes agree, and give its requests a timeout (more in docs/guides/command-load.md)',
+    'let checks wait until the nodes agree, and give the requests of all commands a timeout (more in docs/guides/command-load.md)',
 };
 
 const nextSteps = {

@@ -54,7 +54,9 @@ export function headlineOf(judged: Judged): string {
     .map(({ summary }) => summary);
   // The sweep's check quotes the reason of another, and adds the step.
   const isQuoted = (reason: string): boolean =>
-    reasons.some((other) => other.endsWith(` was not tested: ${reason}`));
+    reasons.some((other) =>
+      other.endsWith(` was not tested: ${reason.replace(/ \(cluster \d+\)$/, '')}`),
+    );
   return [...new Set(reasons)]
     .filter((each) => !isQuoted(each))
     .slice(0, reasonsMax)

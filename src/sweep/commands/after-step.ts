@@ -15,6 +15,7 @@ import { settle, type Unsettled } from '../../run/phases/settle.ts';
 import { untilRestarted } from '../../run/phases/slow-starts.ts';
 import type { SweepState } from '../state.ts';
 import type { StepRecovery } from '../timings.ts';
+import { Attempts } from './attempts.ts';
 import { type Baseline, roundSecondsMin } from './calm.ts';
 import { provesProgress } from './progress.ts';
 import { type CommandResult, failedReportOf } from './runner.ts';
@@ -23,6 +24,8 @@ import { isCheck, isLoad, type TestCommand } from './template.ts';
 
 /** A slow command gets this many rounds, however long they take. */
 const attemptsMin = 3;
+/** Rounds go on for this long if a command has not yet been directed at every node. */
+const everyNodeSeconds = 5;
 const pauseSeconds = 0.5;
 const quotedLinesMax = 4;
 
@@ -33,12 +36,16 @@ export class CommandJudge {
   /** What has been reported in this step. */
   readonly #reported = new Set<string>();
   #fromNs = 0;
+  #singletonResult: CommandResult | undefined;
 
   constructor(session: CommandSession, state: SweepState, baseline: Baseline) {
     this.#session = session;
     this.#state = state;
     this.#baseline = baseline;
-    session.load.listeners.add((result) => this.#judgeAssertions(result));
+    session.load.listeners.add((result) => {
+      if (result.command.name === baseline.singleton?.name) this.#singletonResult = result;
+      this.#judgeAssertions(result);
+    });
   }
 
   beginStep(): void {
@@ -51,7 +58,11 @@ export class CommandJudge {
   async untilRecovered(): Promise<StepRecovery | undefined> {
     const { controls, load } = this.#session;
     const seconds = controls.stopwatch();
-    if (!(await this.#untilSettled())) return undefined;
+    if (!(await this.#untilSettled())) {
+      // A command may wait for a dead node without end.
+      await load.drain(0);
+      return undefined;
+    }
     if (this.#baseline.singleton) return this.#finishSingleton(seconds());
     const settledSeconds = seconds();
     // Runs that have met the fault prove nothing, and their length is not the system's.
@@ -89,30 +100,42 @@ export class CommandJudge {
 
   /** Resolves with the seconds until the first round with all signs began. */
   async #untilProgress(): Promise<number | undefined> {
-    const { controls, load, host } = this.#session;
+    const { controls, load, host, nodes } = this.#session;
     const { progress } = this.#baseline;
     const commands = host.settings.commands.filter(isLoad);
     const seconds = controls.stopwatch();
-    const passed = new Set<TestCommand>();
+    const attempts = new Attempts<CommandResult>();
     let seen = new Set<string>();
-    for (let attempt = 1; !this.#state.has('crash'); attempt++) {
+    let recoveredSeconds: number | undefined;
+    for (let count = 1; !this.#state.has('crash'); count++) {
       const waitedSeconds = seconds();
       const round = await this.#session.measure(() =>
         load.round(commands, roundSecondsMin, this.#hangSeconds),
       );
-      for (const { command, failure } of round.results) if (!failure) passed.add(command);
+      for (const result of round.results) attempts.add(result);
       seen = seen.union(progress.signsIn(round));
-      const failing = round.results.findLast(({ command }) => !passed.has(command));
+      const { failing } = attempts;
       const lack = progress.whatLacks(round, seen);
-      if (passed.size === commands.length && lack === undefined) return waitedSeconds;
+      const nodesPassed = Math.min(...commands.map((each) => attempts.nodesPassed(each, nodes)));
+      if (failing.length === 0 && nodesPassed > 0 && lack === undefined) {
+        recoveredSeconds ??= waitedSeconds;
+        const isEnough = nodesPassed === nodes.length || seconds() >= everyNodeSeconds;
+        if (isEnough) return recoveredSeconds;
+        continue;
+      }
+      recoveredSeconds = undefined;
       // After a violation, patience would not change the verdict.
       if (this.#state.mustStop()) return undefined;
-      if (attempt >= attemptsMin && seconds() >= controls.timings.recoverySecondsMax()) {
+      const isLate = seconds() >= controls.timings.recoverySecondsMax();
+      if (isLate && (failing.length || count) >= attemptsMin) {
         const during = `${Math.round(seconds())} s after healing`;
-        if (failing)
-          this.#report('command-keeps-failing', failing, `still ${failing.failure} ${during}`);
-        else
+        const last = failing.at(-1);
+        if (last === undefined)
           this.#report('no-progress', round.results.at(-1)!, `passes, but for ${during} ${lack}`);
+        else {
+          const where = attempts.nodesPassed(last.command, nodes) > 0 ? ` for ${last.node}` : '';
+          this.#report('command-keeps-failing', last, `still ${last.failure}${where} ${during}`);
+        }
         return undefined;
       }
       await controls.wait(pauseSeconds);
@@ -122,22 +145,21 @@ export class CommandJudge {
 
   /** It cannot run again, so the rest of its only run has to show the recovery. */
   async #finishSingleton(settledSeconds: number): Promise<StepRecovery | undefined> {
-    const { controls, load } = this.#session;
-    const { progress, singleton } = this.#baseline;
+    const { load } = this.#session;
+    const { progress } = this.#baseline;
+    const hasEnded = this.#singletonResult !== undefined;
     const round = await this.#session.measure(() =>
       load.collect(() => load.drain(this.#hangSeconds)),
     );
-    const result = round.results.find(({ command }) => command === singleton);
+    const result = this.#singletonResult!;
     const signs = progress.signsIn(round);
     const hasProgress = progress.signs.filter(provesProgress).every((sign) => signs.has(sign));
-    if (result === undefined || result.failure !== undefined) {
-      controls.miss(
-        `${singleton!.name} ${result?.failure ?? 'ended before the cluster recovered'}`,
-      );
+    if (hasEnded || result.failure !== undefined) {
+      const ending = result.failure ?? 'ended before the cluster recovered';
+      this.#report('no-progress', result, `${ending}, and cannot run again to show the recovery`);
     } else if (!hasProgress) {
       const lack = progress.whatLacks(round, signs);
-      if (round.seconds < roundSecondsMin) controls.miss(`${singleton!.name} ended too soon`);
-      else this.#report('no-progress', result, `passes, but after healing ${lack}`);
+      this.#report('no-progress', result, `passes, but after healing ${lack}`);
     }
     return { seconds: Number(settledSeconds.toFixed(3)), nodes: [] };
   }
@@ -164,13 +186,12 @@ export class CommandJudge {
   }
 
   #doubtAbout(check: TestCommand, first: CommandResult, last: CommandResult): string | undefined {
-    const { load, controls } = this.#session;
     if (last.failure === undefined) return 'and then passed; let it wait until the nodes agree';
     if (first.wasKilled) return 'so it has checked nothing';
     // Antithesis runs such a check only if every driver has run to its end.
-    if (check.kind === 'finally' && load.hasKilled) return 'but dsp had to kill a driver that hung';
-    const isUnrecovered = this.#baseline.singleton && controls.record.missed !== undefined;
-    return isUnrecovered ? `but ${controls.record.missed}` : undefined;
+    if (check.kind !== 'finally') return undefined;
+    if (this.#session.load.hasKilled) return 'but dsp had to kill a driver that hung';
+    return this.#singletonResult?.failure && 'but so did the singleton driver';
   }
 
   #judgeAssertions(result: CommandResult): void {

@@ -38,10 +38,7 @@ export async function runFirstCommand(session: CommandSession): Promise<void> {
   const [first] = controls.random.shuffle(firsts);
   if (first === undefined) return;
   const attempt = async (): Promise<CommandResult[]> => [await load.runAlone(first)];
-  await requirePassed(
-    session,
-    await whileWarmingUp(session, attempt, (all) => !all.some(hasFailed)),
-  );
+  await requirePassed(session, await whileWarmingUp(session, attempt, (all) => !isWorthRetry(all)));
 }
 
 export async function measureCalm(session: CommandSession): Promise<Baseline> {
@@ -63,10 +60,11 @@ export async function measureCalm(session: CommandSession): Promise<Baseline> {
       .then(() => (startSeconds = seconds()));
     return (await Promise.all([running, firstReply]))[0];
   };
-  const works = (each: Round): boolean =>
-    !each.results.some(hasFailed) &&
-    (singleton !== undefined || each.writes.hasDurableWrite || each.writes.refused.size === 0);
-  const rounds = [await whileWarmingUp(session, timed, works)];
+  const isFinal = (each: Round): boolean =>
+    each.results.some(hasFailed)
+      ? !isWorthRetry(each.results)
+      : singleton !== undefined || each.writes.hasDurableWrite || each.writes.refused.size === 0;
+  const rounds = [await whileWarmingUp(session, timed, isFinal)];
   await requirePassed(session, rounds[0]!.results);
   const checked = await runChecks(session);
   await requirePassed(session, checked);
@@ -106,18 +104,23 @@ async function runChecks({ host, load }: CommandSession): Promise<CommandResult[
 async function whileWarmingUp<Result>(
   { controls, host }: CommandSession,
   attempt: () => Promise<Result>,
-  works: (result: Result) => boolean,
+  isFinal: (result: Result) => boolean,
 ): Promise<Result> {
   const seconds = controls.stopwatch();
   for (;;) {
     const result = await attempt();
     const mayRetry = host.requests.sent > 0 && seconds() < warmUpSeconds && !controls.mustStop();
-    if (works(result) || !mayRetry) return result;
+    if (isFinal(result) || !mayRetry) return result;
     await controls.wait(0.5);
   }
 }
 
 const hasFailed = (result: CommandResult): boolean => problemOf(result) !== undefined;
+
+/** A later pass must not hide a failed assertion. */
+const isWorthRetry = (results: readonly CommandResult[]): boolean =>
+  results.some(hasFailed) &&
+  results.every((each) => failedReportOf(each) === undefined && each.violatingLine === undefined);
 
 function problemOf(result: CommandResult): string | undefined {
   const report = failedReportOf(result);

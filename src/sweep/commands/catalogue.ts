@@ -55,8 +55,8 @@ export const commandCatalogue: Catalogue = {
   blindSpots: () => [
     untriedStep(
       'client-steps',
-      'crash points, bad disks, catch-ups and scenarios',
-      'these steps need a client',
+      'crash points, bad disks, catch-ups, scenarios and the other faults of dsp test',
+      'these need a client',
     ),
   ],
   hasPoints: false,

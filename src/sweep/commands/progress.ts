@@ -37,10 +37,7 @@ export class Progress {
     this.#diskWritesMin = disk.usualShareMin * Math.min(...calm.map((each) => each.diskWrites));
     const ofRounds = calm.map((round) => this.signsIn(round));
     this.signs = [...ofRounds.reduce((common, each) => common.intersection(each))];
-    const refused = new Set(calm.flatMap(({ writes }) => [...writes.refused.keys()]));
-    this.#reliableKinds = new Set(calm.flatMap(({ writes }) => [...writes.accepted])).difference(
-      refused,
-    );
+    this.#reliableKinds = reliableKindsIn(calm.map(({ writes }) => writes));
   }
 
   /** A goal may be met by a driver that has reached no node, so goals alone are not enough. */
@@ -79,3 +76,16 @@ export class Progress {
 }
 
 export const provesProgress = (sign: string): boolean => Object.values(signs).includes(sign);
+
+/**
+ * A node must accept a verb again only if several nodes did, and none refused it. A sole primary
+ * may be a replica after the fault.
+ */
+function reliableKindsIn(tallies: readonly WriteTally[]): Set<string> {
+  const refused = new Set(tallies.flatMap((each) => [...each.refused.keys()]));
+  const kinds = new Set(tallies.flatMap((each) => [...each.accepted])).difference(refused);
+  const atNodes = new Map(tallies.flatMap((each) => [...each.verbsAtNodes]));
+  for (const [verb, entries] of Map.groupBy(atNodes, ([, each]) => each))
+    if (entries.length < 2 || refused.has(verb)) for (const [kind] of entries) kinds.delete(kind);
+  return kinds;
+}

@@ -17,14 +17,16 @@ import { Tap } from '../../wire/taps/tap.ts';
 /** Random keys would otherwise add kinds without end. */
 const kindsMax = 5000;
 
-/** The writes of one period, by their kinds: a verb alone, and with its table, key or path. */
+/** The writes of one period, by their kinds: a verb, also with its node, table, key or path. */
 export class WriteTally {
   hasDurableWrite = false;
   readonly accepted = new Set<string>();
   /** With the last reply. */
   readonly refused = new Map<string, string>();
+  /** The verb of each kind that names a node. */
+  readonly verbsAtNodes = new Map<string, string>();
 
-  note(request: OpenExchange, result: WireResult | undefined): void {
+  note(node: NodeId, request: OpenExchange, result: WireResult | undefined): void {
     const { exchange, access } = request;
     const mustLast = isDurable(request);
     if (access.kind !== 'write' && !mustLast) return;
@@ -33,7 +35,9 @@ export class WriteTally {
     const isAccepted = result !== undefined && !result.isError && !isRedirect;
     this.hasDurableWrite ||= isAccepted && mustLast;
     const hasRoom = this.accepted.size + this.refused.size < kindsMax;
-    for (const kind of [verb, ...(hasRoom ? access.writes.map((each) => `${verb} ${each}`) : [])])
+    const targets = hasRoom ? access.writes.map((each) => `${verb} ${each}`) : [];
+    this.verbsAtNodes.set(`${verb} at ${node}`, verb);
+    for (const kind of [verb, `${verb} at ${node}`, ...targets])
       if (isAccepted) this.accepted.add(kind);
       else this.refused.set(kind, result?.text ?? 'no reply');
   }
@@ -86,7 +90,7 @@ export class CommandRequests implements Disposable {
       policies: [],
       nowNs: () => 0,
       reset: () => {},
-      ended: (request, result) => this.writes.note(request, result),
+      ended: (request, result) => this.writes.note(node, request, result),
     });
     this.usedNodes.add(node);
     client.on('data', (bytes: Buffer) => {

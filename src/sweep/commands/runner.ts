@@ -8,6 +8,7 @@ import { messageOf } from '../../core/errors.ts';
 import { readLines } from '../../core/host/output-lines.ts';
 import { startUserProgram } from '../../core/host/user-program.ts';
 import { type AssertionReport, isViolation } from '../../core/model/assertions.ts';
+import type { NodeId } from '../../core/model/ids.ts';
 import { redactor } from '../../redaction/current.ts';
 import { NodeOutput, outputName, outputVariables } from '../../runtimes/assertions/node-output.ts';
 import { readLine } from '../../runtimes/assertions/read-line.ts';
@@ -19,6 +20,8 @@ import type { TestCommand } from './template.ts';
 
 export interface CommandResult {
   readonly command: TestCommand;
+  /** The node that its variables named. It may have used others. */
+  readonly node: NodeId;
   /** Such as `failed with exit status 1`; undefined if it passed. */
   readonly failure: string | undefined;
   readonly wasKilled: boolean;
@@ -31,6 +34,11 @@ export interface CommandResult {
   readonly reports: readonly AssertionReport[];
   /** A line of its assertions could not be read, and may have been a violation. */
   readonly hasDamagedReport: boolean;
+}
+
+export interface CommandTarget {
+  readonly node: NodeId;
+  readonly variables: Readonly<Record<string, string>>;
 }
 
 const linesMax = 200;
@@ -55,7 +63,7 @@ export class CommandRunner {
   /** `stop` kills the command, as its timeout does. */
   async run(
     command: TestCommand,
-    variables: Readonly<Record<string, string>>,
+    { node, variables }: CommandTarget,
     stop: AbortSignal,
   ): Promise<CommandResult> {
     const { progress, assertion, timeoutSeconds } = this.#settings;
@@ -79,6 +87,7 @@ export class CommandRunner {
     );
     return {
       command,
+      node,
       failure,
       wasKilled: failure !== undefined && until.aborted,
       seconds: (performance.now() - began) / 1000,

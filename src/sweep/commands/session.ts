@@ -14,8 +14,9 @@ import type { StepControls } from '../controls.ts';
 import { CommandLoad } from './load.ts';
 import type { Round } from './progress.ts';
 import { CommandRequests, WriteTally } from './requests.ts';
-import { type CommandResult, CommandRunner } from './runner.ts';
+import { type CommandResult, CommandRunner, type CommandTarget } from './runner.ts';
 import { type CommandSettings, commandSettingsOf } from './settings.ts';
+import type { TestCommand } from './template.ts';
 
 /** What exists before the sweep's controls do. */
 export interface CommandHost extends AsyncDisposable {
@@ -54,16 +55,21 @@ export class CommandSession {
   readonly controls: StepControls;
   readonly host: CommandHost;
   readonly load: CommandLoad;
-  #starts = 0;
+  /** Those that serve clients. Each command is directed at them in turn. */
+  readonly nodes: readonly NodeId[];
+  readonly #starts = new Map<TestCommand, number>();
 
   constructor(run: ActiveRun, controls: StepControls, host: CommandHost) {
     this.run = run;
     this.controls = controls;
     this.host = host;
-    // Throws now if it is wrong, and not as the failure of an operation.
-    this.#nextVariables();
+    const { name, withoutClients = [] } = run.resolved.system;
+    this.nodes = clientNodes(run.cluster.topology).filter((each) => !withoutClients.includes(each));
+    if (this.nodes.length === 0) throw usageError(`no node of ${name} serves clients`);
+    // A wrong `commandEnvironment` throws now, and not as the failure of an operation.
+    for (const node of this.nodes) this.#targetAt(node);
     this.load = new CommandLoad(controls, host.settings, (command, stop) =>
-      host.runner.run(command, this.#nextVariables(), stop),
+      host.runner.run(command, this.#nextTarget(command), stop),
     );
     run.clients.open = async (_process, thread) => this.load.clientOf(thread);
   }
@@ -86,23 +92,25 @@ export class CommandSession {
     return counts.reduce((sum, { all }) => sum + all, 0);
   }
 
-  /** The nodes that serve clients take turns. */
-  #nextVariables(): Readonly<Record<string, string>> {
+  #nextTarget(command: TestCommand): CommandTarget {
+    const starts = this.#starts.get(command) ?? 0;
+    this.#starts.set(command, starts + 1);
+    return this.#targetAt(this.nodes[starts % this.nodes.length]!);
+  }
+
+  #targetAt(node: NodeId): CommandTarget {
     const { plan, resolved, cluster } = this.run;
     const { system } = resolved;
-    const { topology } = cluster;
-    const addressOf = (node: NodeId): NodeAddress =>
-      addressAt(node, roleAt({ system, topology }, node).ports);
-    const serving = clientNodes(topology).filter((each) => !system.withoutClients?.includes(each));
-    if (serving.length === 0) throw usageError(`no node of ${system.name} serves clients`);
-    const node = serving[this.#starts++ % serving.length]!;
-    const nodes = Object.fromEntries(serving.map((each) => [each, addressOf(each)]));
+    const addressOf = (each: NodeId): NodeAddress =>
+      addressAt(each, roleAt({ system, topology: cluster.topology }, each).ports);
+    const nodes = Object.fromEntries(this.nodes.map((each) => [each, addressOf(each)]));
     const address = addressOf(node);
-    return {
+    const variables = {
       DSP_HOST: address.host,
       DSP_PORT: String(address.port),
       DSP_ADDRESSES: Object.values(nodes).map(formatOutside).join(),
       ...system.commandEnvironment?.(address, { nodes, options: plan.options }),
     };
+    return { node, variables };
   }
 }

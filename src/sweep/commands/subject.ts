@@ -170,6 +170,7 @@ export class CommandSubject implements Subject, StepHost {
   }
 
   async finish(): Promise<void> {
+    await this.#session.load.drain(0);
     if (followsTraffic(this.#run)) await noteUsedLinks(this.#run);
   }
 

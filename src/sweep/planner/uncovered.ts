@@ -12,18 +12,15 @@ export function uncoveredBy(catalogue: Catalogue, system: SweptSystem): UntriedS
   const { resolved } = system;
   if (resolved.sweep!.only !== undefined) return [];
   const listed = [...catalogue.blindSpots(system), ...unsweptFaults(resolved)];
+  // A command is the load only in a sweep, so no flags would add a fault. Its catalogue says so.
+  if (commandLoadOf(system.plan) !== undefined)
+    return listed.map(({ flags: _flags, ...each }) => each);
   const covered = new Set([
     ...allSteps(catalogue, system).flatMap(({ faults }) => familiesOf(faults)),
     ...(catalogue.hasPoints ? pointNemeses : []),
     ...listed.flatMap(({ flags }) => flags?.split(/[ ,]/) ?? []),
   ]);
   const others = Object.keys(nemeses).filter((family) => !covered.has(family));
-  // A command is the load only in a sweep.
-  if (commandLoadOf(system.plan) !== undefined)
-    return [
-      ...listed.map(({ flags: _flags, ...each }) => each),
-      untriedStep('other-faults', others.join(', '), 'dsp test --nemesis has them, with a client'),
-    ];
   const why = 'no step of this sweep injects them; try --nemesis NAME';
   return [...listed, untriedStep('other-faults', others.join(', '), why)];
 }
