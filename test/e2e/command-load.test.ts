@@ -111,6 +111,13 @@ describe.runIf(hasNetworks)('a command as the load', () => {
     expect(all).toContain(message);
   });
 
+  test('a command that cannot run twice is pointed to a singleton driver', full, async () => {
+    const script = 'node read-back.ts && sleep 1 && mkdir seen';
+    const { exitCode, all } = await sweep('', 'sh', '-c', script);
+    expect(exitCode, all).toBe(64);
+    expect(all).toMatch(/when it ran again[^]*singleton_driver_/);
+  });
+
   test('a failed assertion without a fault is not retried until it passes', full, async () => {
     const script = 'node read-back.ts; test -e seen || echo WRONG; touch seen';
     const flags = '--option sweep.command-assertion=WRONG';

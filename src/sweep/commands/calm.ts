@@ -147,7 +147,8 @@ async function requirePassed(
   const hints = [
     wasKilled &&
       'dsp repeats a command, so give it a short duration; or raise --operation-timeout-ms',
-    when !== '' && 'dsp repeats it on the same cluster, so it must cope with its own earlier data',
+    when !== '' &&
+      'dsp repeats it on the same cluster, so it must cope with its own earlier data, or be the singleton_driver_ of a template folder',
     host.requests.sent === 0 && (await addressHint(session)),
     lines.length > 0 && `its output is in the run's ${log}, and ends with: ${lastWords(lines)}`,
   ];
