@@ -64,7 +64,7 @@ export function withSuspectedStep(
   const { id } = (position === 0 ? spans[1] : spans[position]) ?? spans.at(-1)!;
   const reason = position < 0 ? 'ran last' : 'is nearest to the evidence';
   const caveat = `No step showed it, so any may have caused it; ${id} ${reason}.`;
-  const story = [...(finding.story ?? []), caveat];
+  const story = [...(finding.story ?? []), ...(spans.length > 1 ? [caveat] : [])];
   const suspected: Finding = { ...finding, step: id, isStepSuspected: true, story };
   const withSuspect = (check: CheckResult): CheckResult => ({
     ...check,

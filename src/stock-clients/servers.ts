@@ -64,7 +64,7 @@ export const notJoined = (evidence: string): string =>
 export const loginRefused = ({ node }: Server, error: unknown): DspError =>
   environmentError(`${node} refused the stock client's login: ${messageOf(error)}`, loginHint);
 
-export const loginHint = 'set the credentials: stockClient: { name, user, password }';
+export const loginHint = 'set `stockClient` to { name, user, password }';
 
 /** Three copies survive the loss of one node, and are what the servers' manuals recommend. */
 export const replicasDefault = (servers: number): number => Math.min(servers, 3);

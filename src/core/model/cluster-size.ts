@@ -6,7 +6,9 @@ export function describeCluster(plan: ClusterSize): string {
   if (plan.roles === undefined) return `${plan.nodes} ${plan.nodes === 1 ? 'node' : 'nodes'}`;
   return topologyOf(plan)
     .roles.filter(({ job }) => !job)
-    .map(({ name, nodes }) => (nodes.length === 1 ? name : `${nodes.length} ${name}`))
+    .map(({ name, nodes }) =>
+      nodes.length === 1 ? name : `${nodes.length} ${name === 'node' ? 'nodes' : name}`,
+    )
     .join(', ');
 }
 

@@ -7,6 +7,7 @@
 import { renameSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Finding } from '../../core/findings/verdict.ts';
+import { commandLoadOf } from '../../core/model/command-load.ts';
 import { keepsGoing, modeTraitsOf } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { triesOf } from '../../core/model/sweep-tries.ts';
@@ -70,7 +71,7 @@ export async function continueSweep(
     const mustStop = clusters.some(({ verdict }) => mustStopAt(verdict, options));
     if (plan === undefined || options.signal.aborted || mustStop) break;
     const reason = sweepSettingsOf(plan).continued
-      ? shortened(last.summary, summaryLengthMax)
+      ? whyContinued(plan, last)
       : purposeOf(plan, clusters);
     options.onWarning?.(`continuing on cluster ${clusters.length + 1}: ${reason}`);
     await add(plan);
@@ -81,6 +82,12 @@ export async function continueSweep(
   writeVerdict(folder, verdict);
   return verdict;
 }
+
+/** A driver that cannot run twice gets a fresh cluster although nothing went wrong. */
+const whyContinued = (next: Plan, last: VerdictFile): string =>
+  commandLoadOf(next) !== undefined && last.verdict !== 'invalid'
+    ? 'the commands need a fresh one'
+    : shortened(last.summary, summaryLengthMax);
 
 function purposeOf(next: Plan, clusters: readonly JudgedCluster[]): string {
   const tries = triesIn(clusters[0]!.plan, clusters);

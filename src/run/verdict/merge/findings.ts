@@ -8,6 +8,7 @@ import { identityOf } from '../../../core/findings/distinct-findings.ts';
 import { notTested } from '../../../core/findings/effect-notes.ts';
 import type { StepResult } from '../../../core/findings/sweep-table.ts';
 import type { CheckResult, Finding } from '../../../core/findings/verdict.ts';
+import { commandChecker } from '../../../core/model/command-load.ts';
 import { clusterFolder, type JudgedCluster } from '../../../store/clusters.ts';
 import type { VerdictFile } from '../../../store/verdict-file.ts';
 import { isFurtherRound } from '../../plan/sweep-settings.ts';
@@ -76,7 +77,13 @@ const uncutIn = ({ type, details }: Finding): readonly string[] =>
 
 /** The faults that a cluster passed, if it then broke down before its final reads. */
 const stepsWithoutFinalReads = (run: VerdictFile): StepResult[] =>
-  run.phases.some(({ name }) => name === 'final-reads') ? [] : passedFaults(run);
+  run.phases.some(({ name }) => name === 'final-reads') || hasCommandLoad(run)
+    ? []
+    : passedFaults(run);
+
+/** Commands have no final reads: their checks follow each step. */
+const hasCommandLoad = ({ checks }: VerdictFile): boolean =>
+  checks.some(({ checker }) => checker === commandChecker);
 
 function unreadStepNotes(verdicts: readonly VerdictFile[]): Finding[] {
   const { length } = verdicts.flatMap(stepsWithoutFinalReads);
