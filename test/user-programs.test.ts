@@ -42,6 +42,8 @@ const starters: Readonly<Record<string, string>> = {
   'runtimes/network/namespaces/prober': "dsp's prober",
   'runtimes/network/namespaces/spawn-guard': "dsp's guard",
   'runtimes/network/views/ipv6-localhost': "dsp's forwarder",
+  'runtimes/observation/archive': 'tar',
+  'runtimes/observation/observe-start': 'strace, for its version',
   'runtimes/process/hostname': 'unshare, hostname',
   'runtimes/network/rootless/relay': "dsp's gateway",
   'runtimes/network/start-relay': "dsp's relay",

@@ -29,12 +29,16 @@ export const trafficFlags = {
 
 type TrafficFlags = Readonly<Record<keyof typeof trafficFlags, string | undefined>>;
 
-/** Separates dsp's own arguments from the test command after `--`. */
-export function splitAtCommand(argv: readonly string[]): [own: string[], command?: string[]] {
+/** Separates dsp's own arguments from the command after `--`. */
+export function splitAtCommand(
+  argv: readonly string[],
+  what = 'a test command',
+  example = 'npm run test:api',
+): [own: string[], command?: string[]] {
   const end = argv.indexOf('--');
   if (end < 0) return [[...argv]];
   if (end === argv.length - 1)
-    throw usageError('a test command must follow --', 'for example -- npm run test:api');
+    throw usageError(`${what} must follow --`, `for example -- ${example}`);
   return [argv.slice(0, end), argv.slice(end + 1)];
 }
 

@@ -13,7 +13,6 @@ const fixture = (name: string): string =>
 
 test.each([
   ['Procfile', fixture('Procfile')],
-  ['README.md', fixture('Procfile').replaceAll(/^kv\d:/gm, '$')],
   ['kv.proto', fixture('kv.proto')],
 ])('a damaged %s gives a configuration that parses', async (name, whole) => {
   await fuzz(100, [damage], (done: Damage) => {

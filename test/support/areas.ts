@@ -51,7 +51,7 @@ const quick = [
     secrets upgrade usage-errors actions-strict recovery shrink-regression warnings lifecycle
     database-images server-stdin wire statements-report simulated-wire sweep leftovers call-faults
     injected-errors explore explore-command sweep-cluster simulated-files released-fields
-    explore-test-command scoreboard-pairs election-scenarios sweep-points command-load
+    explore-test-command scoreboard-pairs election-scenarios sweep-points command-load init-script
     sweep-command sweep-keep-going sweep-savings user-scenarios crash-images composed-steps`),
   '{src,nodes,workloads,checkers,nemeses,test}/**/*.medium.test.ts',
   'checkers/linearizability/recorded.long.test.ts',

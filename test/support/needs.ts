@@ -35,6 +35,7 @@ export type Need =
   | 'redis'
   | 'rootless'
   | 'ssh'
+  | 'strace'
   | 'toxiproxy';
 
 /** Whether tests with this need can run. `whyNot` is undefined if nothing is missing. */

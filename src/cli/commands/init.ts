@@ -12,19 +12,22 @@ import type { InitOptions } from '../init/survey.ts';
 import { print, printMessage } from '../output.ts';
 import { packageFolder } from '../package-folder.ts';
 import { textTableLines } from '../table.ts';
+import { splitAtCommand } from '../traffic-flags.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
 import { summaries } from './summaries.ts';
 
 export class Init extends DspCommand {
   static override summary = summaries.init;
-  static override usage = 'init [FOLDER] [FLAGS]';
+  static override usage = 'init [FOLDER] [FLAGS] [-- SCRIPT]';
   static override description =
-    'Looks at package.json, .env, Dockerfile, Compose file and Procfile for name, command, image, ports and environment, at the tests for traffic to record, and at the OpenAPI file for the actions of a service; runs nothing, ' +
-    'and never writes over a file that is there. If it is in doubt whether the project is a service or a cluster, it asks on a terminal, and otherwise needs --kind. It also asks which service clients use. What it cannot find is marked FILL IN. A cluster gets a stock client, as for etcd, ' +
+    'Looks at package.json, .env, Dockerfile, Compose file and Procfile for name, command, image, ports and environment, at the tests for traffic to record, and at the OpenAPI file for the actions of a service. ' +
+    'Runs nothing but a SCRIPT that starts a cluster: that runs once in a sandbox, and its servers become the nodes. ' +
+    'Never writes over a file that is there. If it is in doubt whether the project is a service or a cluster, it asks on a terminal, and otherwise needs --kind. It also asks which service clients use. What it cannot find is marked FILL IN. A cluster gets a stock client, as for etcd, ' +
     'Redis or Kafka, or else a short one to finish, and guesses are marked GUESS. Beside a package.json without "type": "module" the file is called dsp.config.mts.';
   static override examples = [
     'dsp init',
     'dsp init ../my-kv',
+    'dsp init -- ./dev-cluster.sh',
     'dsp init --kind cluster',
     'dsp init --compose deploy/cluster.yml',
     'dsp init --server mongodb',
@@ -71,15 +74,20 @@ export class Init extends DspCommand {
   };
 
   override async run(): Promise<number> {
-    const { args, flags } = await this.parse(Init);
+    const [argv, script] = splitAtCommand(this.argv, 'a script', './dev-cluster.sh');
+    const { args, flags } = await this.parse(Init, argv);
     const { reservedSystemNames } = await import('../../run/plan/definitions.ts');
     const { hasConfig, init, initWithCi } = await import('../init/init.ts');
     const { folder = '.' } = args;
     const { kind, server, openapi, client } = flags;
     const compose = pathInProject(folder, '--compose', flags.compose);
     const procfile = pathInProject(folder, '--procfile', flags.procfile);
-    const given = { kind, openapi, compose, procfile, client };
-    const mayAsk = isatty(0) && isatty(2) && !process.env['CI'];
+    const { observeForInit } = await import('../observe-script.ts');
+    const outcome = script && (await observeForInit(script, folder, flags));
+    if (typeof outcome === 'number') return outcome;
+    await using observed = outcome;
+    const given = { kind, openapi, compose, procfile, client, observed };
+    const mayAsk = !observed && isatty(0) && isatty(2) && !process.env['CI'];
     const options =
       mayAsk && server === undefined && !hasConfig(folder)
         ? await askOnTerminal(folder, reservedSystemNames, given)

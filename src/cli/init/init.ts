@@ -118,6 +118,7 @@ export function initWithCi(
       options?.openapi ??
       options?.compose ??
       options?.procfile ??
+      options?.observed ??
       options?.client) === undefined
       ? { written: [], rows: [] }
       : init(...initArguments);

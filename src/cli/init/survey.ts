@@ -4,6 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import type { ObservedStart } from '../../core/model/observed-start.ts';
 import { present } from '../../core/data/present.ts';
 import type { StockServer } from '../../core/products/product.ts';
 import { findApplication, type Application } from './application.ts';
@@ -45,6 +46,8 @@ export interface InitOptions {
   readonly procfile?: string | undefined;
   /** The kind of client, for a project that is to be drafted as a cluster. */
   readonly client?: string | undefined;
+  /** What the project's start script was seen to do. */
+  readonly observed?: ObservedStart | undefined;
   readonly host?: Host;
 }
 

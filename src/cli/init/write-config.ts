@@ -1,6 +1,6 @@
 /** Writes the scaffold of a configuration into a folder; never overwrites a file. */
-import { existsSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { configFileNames } from '../../config/load.ts';
 import { environmentError, messageOf, usageError } from '../../core/errors.ts';
 import { connectionVariables } from './added-role.ts';
@@ -42,9 +42,10 @@ function secondFileText(surveyed: ProjectSurvey, system: ComposeSystem): string 
   return overrideText(compose, services, jobs, hosts, added);
 }
 
-export function writeNew(path: string, text: string): string {
+export function writeNew(path: string, content: string | Uint8Array, mode?: number): string {
   try {
-    writeFileSync(path, text, { flag: 'wx' });
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, content, { flag: 'wx', mode });
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === 'EEXIST') throw alreadyExists(path);
     throw environmentError(`${path} cannot be written: ${messageOf(cause)}`, undefined, cause);

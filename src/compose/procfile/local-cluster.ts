@@ -3,8 +3,7 @@
  * machine, where each member has its own ports and finds its peers at 127.0.0.1.
  */
 import { existsSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { dirname, join, relative } from 'node:path';
 import { z } from 'zod';
 import {
   checkDefinition,
@@ -13,15 +12,24 @@ import {
   optionalString,
 } from '../../config/definitions/check-definition.ts';
 import type { RoleDefinition } from '../../config/definitions/define-role.ts';
+import { present } from '../../core/data/present.ts';
 import { usageError } from '../../core/errors.ts';
-import { homeFolder } from '../../core/host/home.ts';
 import { fillInMark } from '../../core/seams/client-bug.ts';
-import type { HostMount } from '../../core/seams/role.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import { readComposeText } from '../project/document.ts';
 import { parseEnvFile } from '../project/env-file.ts';
 import { mapValues, unique, withLocation } from '../project/values.ts';
-import { memberScript } from './member-script.ts';
+import {
+  dataMounts,
+  fileMounts,
+  type LocalOptions,
+  pathIn,
+  pathOf,
+  pathsSchema,
+  privateFolderMounts,
+  withAlias,
+} from './local-files.ts';
+import { memberScript, type Seed } from './member-script.ts';
 import { parseProcfile } from './procfile.ts';
 
 export interface LocalMember {
@@ -33,6 +41,8 @@ export interface LocalMember {
   readonly client: number;
   /** The other ports at which it listens [none]. */
   readonly peers?: readonly number[];
+  /** The UDP ports at which it receives datagrams from other members [none]. */
+  readonly udp?: readonly number[];
   /** Further ports that the client uses, by name, as `ports.others` of a role [none]. */
   readonly others?: Readonly<Record<string, number>>;
   /**
@@ -42,13 +52,21 @@ export interface LocalMember {
   readonly data?: string | readonly string[];
   /** The members that must be ready before its first start, such as the one it joins [none]. */
   readonly dependsOn?: readonly string[];
+  /** Like `dependsOn`, but it waits only a few seconds: they may need it to become ready [none]. */
+  readonly startsAfter?: readonly string[];
+  /** Paths at which it finds a private copy of a file or folder of the project [none]. */
+  readonly files?: Readonly<Record<string, string>>;
+  /** For folders of `data`: a `.tar.gz` with the files that it has at its first start [none]. */
+  readonly initialData?: Readonly<Record<string, string>>;
 }
 
-export interface LocalClusterOptions {
+export interface LocalClusterOptions extends LocalOptions {
   /** The file with the commands, which run in its folder and with the `.env` beside it [none]. */
   readonly procfile?: string | URL;
-  /** Where the commands run without a Procfile [dsp's working folder]. */
-  readonly folder?: string | URL;
+  /** The commands exit, and leave their servers running in the background [false]. */
+  readonly daemon?: boolean;
+  /** Folders of the host, such as `/tmp`, in which what a member creates is private [none]. */
+  readonly privateFolders?: readonly string[];
 }
 
 /**
@@ -67,7 +85,18 @@ export function localCluster(
   const variables = procfile === undefined ? {} : variablesBeside(procfile);
   const scripts = mapValues(members, (member, name) => {
     checkDefinition(memberSchema, `localCluster(): ${name}`, 'member', member);
-    return memberScript(commandOf(name, member, lines), [member.data ?? []].flat(), folder);
+    const data = [member.data ?? []].flat();
+    const seeds = seedsOf(name, member, folder);
+    const { command, unnamed } = memberScript(commandOf(name, member, lines), data, folder, seeds);
+    // A data folder may hide the project, and the archives in it.
+    const archives = Object.values(member.initialData ?? {}).map((path) => [path, path]);
+    const files = { ...Object.fromEntries(archives), ...member.files };
+    const mounts = [
+      ...dataMounts(unnamed, folder),
+      ...privateFolderMounts(options.privateFolders ?? [], folder),
+      ...fileMounts(`localCluster(): ${name}`, files, folder),
+    ];
+    return { command, mounts: withAlias(mounts, folder, options.folderAlias) };
   });
   const otherNames = (name: string): string =>
     Object.keys(members[name]!.others ?? {})
@@ -77,26 +106,32 @@ export function localCluster(
   if (odd !== undefined)
     throw usageError(`localCluster(): ${names[0]} and ${odd} must have the same names in others`);
   // Followers often forward requests to the leader's client port.
-  const settings = mapValues(members, ({ client, peers = [], others, dependsOn }) => ({
-    ...(dependsOn && { dependsOn }),
-    ports: {
-      client,
-      peers: unique([...peers, client, ...Object.values(others ?? {})]),
-      ...(others && { others }),
-    },
-  }));
+  const settings = mapValues(
+    members,
+    ({ client, peers = [], udp, others, dependsOn, startsAfter }) => ({
+      ...present({ dependsOn, startsAfter }),
+      ports: {
+        client,
+        peers: unique([...peers, client, ...Object.values(others ?? {})]),
+        ...present({ udp, others }),
+      },
+    }),
+  );
   return {
     count: names,
     ports: settings[names[0]!]!.ports,
     members: settings,
     workingFolder: folder,
+    ...present({ daemon: options.daemon }),
     command: ({ id }) => scripts[id]!.command,
     environment: ({ id, dataFolder }) => ({
       ...variables,
       ...(lines.has(id) && { PORT: String(procfilePort(id, lines)) }),
+      ...options.environment,
       DATA_FOLDER: dataFolder,
+      PROJECT_FOLDER: folder,
     }),
-    mounts: (id) => scripts[id]!.unnamed.map((path, index) => mountAt(path, folder, index === 0)),
+    mounts: (id) => scripts[id]!.mounts,
   };
 }
 
@@ -117,15 +152,16 @@ export function variablesBeside(procfile: string): Record<string, string> {
   );
 }
 
-const pathOf = (path: string | URL): string =>
-  resolve(typeof path === 'string' ? path : fileURLToPath(path));
-
 const memberSchema = z.strictObject({
   command: optionalString('a command line'),
   client: is('a port number', Number.isInteger),
   peers: is('a list of port numbers', Array.isArray).optional(),
+  udp: is('a list of port numbers', Array.isArray).optional(),
   others: z.record(z.string(), is('a port number', Number.isInteger)).optional(),
   dependsOn: is('a list of members', Array.isArray).optional(),
+  startsAfter: is('a list of members', Array.isArray).optional(),
+  files: pathsSchema,
+  initialData: pathsSchema,
   data: is('a path, or a list of them', (value) =>
     [value].flat().every(isNonEmptyString),
   ).optional(),
@@ -146,8 +182,10 @@ function commandOf(name: string, member: LocalMember, lines: ReadonlyMap<string,
   return command;
 }
 
-/** A node has one disk, so its further data folders only start empty. */
-function mountAt(path: string, folder: string, isDisk: boolean): HostMount {
-  const source = resolve(folder, path.replace(/^~(?=\/)/, homeFolder));
-  return { content: isDisk ? 'disk' : 'empty', source, paths: [source], isShared: false };
+function seedsOf(name: string, { data, initialData = {} }: LocalMember, folder: string): Seed[] {
+  return Object.entries(initialData).map(([path, archive]) => {
+    if (![data].flat().includes(path))
+      throw usageError(`localCluster(): ${name}.initialData has ${path}, which is not in its data`);
+    return { path, archive: pathIn(folder, archive) };
+  });
 }

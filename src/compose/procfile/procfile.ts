@@ -22,7 +22,7 @@ export interface LogicalLine {
 }
 
 /** Trims the lines, and joins each one that ends in a backslash with the next. */
-export function logicalLines(text: string): LogicalLine[] {
+function logicalLines(text: string): LogicalLine[] {
   const lines: { number: number; parts: string[] }[] = [];
   let continues = false;
   // Commands that were copied from a web page may have non-breaking spaces.

@@ -79,6 +79,11 @@ export interface RoleDefinition<Option extends string = string, Port extends str
    * [true for the services of a Compose file, otherwise false].
    */
   readonly privateFiles?: boolean;
+  /**
+   * As a process, its command exits with 0 and leaves the server running in the background, which
+   * is then the node. Linux only [false].
+   */
+  readonly daemon?: boolean;
   /** Set for the services of a Compose file: their volumes outside containers, by node. */
   readonly mounts?: (node: string) => readonly HostMount[];
   /** Settings that apply only in containers. */

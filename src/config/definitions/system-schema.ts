@@ -316,6 +316,7 @@ const roleSchema = z.strictObject(
     workingFolder: optionalString('the path of a folder'),
     mailSink: flag,
     privateFiles: flag,
+    daemon: flag,
     snapshot: flag,
     mounts: func('left as a Compose file sets it').optional(),
     container: is(

@@ -189,6 +189,7 @@ function roleFrom(
     build,
     platform: definition.platform,
     workingFolder,
+    daemon: definition.daemon,
     dependsOn,
     aliases,
     members: membersFrom(definition),

@@ -42,6 +42,8 @@ export interface Role extends Program, EventSources {
   container?(node: RoleNode): ContainerSettings;
   /** Files for the temporary folder of a node that runs as a process: the content by name. */
   temporaryFiles?(node: RoleNode): Readonly<Record<string, string>>;
+  /** Outside containers, the node is the server that its command leaves running. */
+  readonly daemon?: boolean;
   /** The working folder outside containers [dsp's working folder]. */
   readonly workingFolder?: string;
   /**

@@ -16,6 +16,13 @@ export const connectedHosts = (leader: number): readonly string[] =>
 export const listeningPorts = (leader: number): readonly number[] =>
   ofGroup(leader, readTcpListeners).map(({ port }) => port);
 
+/** Whether the group listens at a TCP port of its own network, which need not be dsp's. */
+export function hasListener(leader: number): boolean {
+  const sockets = new Set(groupMembersOf(leader).flatMap(socketsOf));
+  const table = unlessGone(() => tcpTablesOf(leader), '');
+  return readTcpListeners(table).some(({ inode }) => sockets.has(inode));
+}
+
 /** The UDP ports at which the group receives at this address. Throws if the group has ended. */
 export function openUdpPorts(leader: number, host: string): readonly number[] {
   const sockets = new Set(groupMembersOf(leader).flatMap(socketsOf));

@@ -188,7 +188,7 @@ async function openBackend(
       const environment = { ...mounted.environment, ...variables, ...forTracer };
       // The trials of crash images skew no clock, and a traced start costs more.
       const tracing = disks?.images?.hasRestored ? undefined : clocks;
-      const whole = { ...mounted, environment, ...daemons };
+      const whole = { ...mounted, environment, ...daemons, detaches: roleAt(spec, node).daemon };
       const started = startNodeProcess(whole, supervisor, tracing?.launcher);
       processes.set(node, started);
       tracing?.started(node, started.pid);

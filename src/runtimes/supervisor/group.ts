@@ -116,9 +116,9 @@ function stateOf(letter: string | undefined): GroupState {
   return letter === 'T' || letter === 't' ? 'stopped' : 'running';
 }
 
-/** The processes of the group and all their descendants. */
+/** The processes of the group and all their descendants. A daemon may lead no group. */
 export const groupMembersOf = (leader: number, since?: PidMark): readonly number[] =>
-  withDescendants(allProcesses(since), ({ group }) => group === leader);
+  withDescendants(allProcesses(since), ({ pid, group }) => group === leader || pid === leader);
 
 function withDescendants(
   all: readonly ProcessStatus[],

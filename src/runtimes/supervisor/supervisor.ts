@@ -16,7 +16,7 @@ import {
 import { startReaper } from '../reaper.ts';
 import { signalNode, startTimeOf } from './group.ts';
 import { markPids, type PidMark } from './pid-mark.ts';
-import { nodeTag, signalTagged, tagPrefix, tagVariable } from './tags.ts';
+import { nodeTag, signalTagged, taggedProcesses, tagPrefix, tagVariable } from './tags.ts';
 
 export interface Supervisor extends ProgramSupervisor, AsyncDisposable {
   /**
@@ -29,6 +29,8 @@ export interface Supervisor extends ProgramSupervisor, AsyncDisposable {
    * run.
    */
   tagOf(what: string): string;
+  /** The pids of the processes with that tag. */
+  tagged(what: string): readonly number[];
   /** Signals the processes with that tag, and returns their pids. */
   signalTagged(what: string, signal: NodeJS.Signals): readonly number[];
 }
@@ -70,6 +72,7 @@ export function superviseRun(folder: string): Supervisor {
       const tag = tagOf(name);
       return { prefix: isDurable ? tagPrefix(tag) : [], variables: tagVariable(tag) };
     },
+    tagged: (name) => taggedProcesses(tagOf(name), untaggedAt.get(name)),
     signalTagged(name, signal) {
       const pids = signalTagged(tagOf(name), signal, untaggedAt.get(name));
       if (signal === 'SIGKILL') untaggedAt.set(name, markPids());

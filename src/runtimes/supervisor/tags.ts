@@ -35,19 +35,16 @@ export function tagPrefix(tag: string): readonly string[] {
   return canSetLimit ? ['prlimit', ...args] : [];
 }
 
-/**
- * Signals all processes with a node's tag, or with any tag of a run, and returns their pids. None
- * of them may be older than `since`.
- */
+/** All processes with a node's tag, or with any tag of a run. None may be older than `since`. */
+export const taggedProcesses = (tag: string, since?: PidMark): readonly number[] =>
+  process.platform === 'linux' ? taggedInProc(tag, since) : taggedInPs(tag);
+
+/** Signals those processes, and returns their pids. */
 export const signalTagged = (
   tag: string,
   signal: NodeJS.Signals,
   since?: PidMark,
-): readonly number[] =>
-  signalAll(
-    () => (process.platform === 'linux' ? taggedInProc(tag, since) : taggedInPs(tag)),
-    signal,
-  );
+): readonly number[] => signalAll(() => taggedProcesses(tag, since), signal);
 
 function taggedInProc(tag: string, since: PidMark | undefined): readonly number[] {
   const limit = new RegExp(`^Max file locks +${tag}`, 'm');

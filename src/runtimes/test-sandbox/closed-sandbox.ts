@@ -35,6 +35,8 @@ export interface ClosedSandboxSpec {
 
 export interface ClosedSandbox extends AsyncDisposable {
   readonly confinement: Confinement;
+  /** The same for a program that sees only its descendants, so that `killall` hits no other. */
+  readonly withOwnProcesses: Confinement;
   /** Its temporary folder is the only one that dsp and the commands share. */
   readonly supervisor: Supervisor;
   /** Where dsp can read the files as the commands see them. */
@@ -66,13 +68,15 @@ export async function openClosedSandbox(spec: ClosedSandboxSpec): Promise<Closed
     { workingFolder: spec.workingFolder, outer: network.prefix, inner },
     supervisor,
   );
+  const confined = (...prefix: string[]): Confinement => ({
+    network: network.prefix,
+    mounts: [...view.prefix, ...prefix, ...asCallingUser()],
+    variables: 'unchecked',
+  });
   const started = starting.move();
   return {
-    confinement: {
-      network: network.prefix,
-      mounts: [...view.prefix, ...asCallingUser()],
-      variables: 'unchecked',
-    },
+    confinement: confined(),
+    withOwnProcesses: confined('unshare', '--pid', '--fork', '--kill-child', '--mount-proc'),
     supervisor,
     root: view.root,
     blocked: () => network.blocked(),

@@ -17,7 +17,12 @@ export interface Draft {
   /** What was found, and what the user must do. */
   readonly rows: readonly InitRow[];
   /** More files to write, by their relative paths. */
-  readonly files?: ReadonlyMap<string, string>;
+  readonly files?: ReadonlyMap<string, DraftFile>;
+}
+
+export interface DraftFile {
+  readonly content: string | Uint8Array;
+  readonly mode?: number;
 }
 
 export interface NodesDraft extends Draft {

@@ -1,5 +1,6 @@
 /** Decides whether a project is a cluster, and which of its files describes the nodes. */
 import { DspError, usageError } from '../../../core/errors.ts';
+import type { ObservedStart } from '../../../core/model/observed-start.ts';
 import { quoted } from '../../../core/text/shell-quoting.ts';
 import type { Sourced } from '../detected-facts.ts';
 import { kindStatedIn } from '../kind/stated-kind.ts';
@@ -8,17 +9,14 @@ import type { InitRow } from '../row.ts';
 import type { InitOptions, ProjectSurvey } from '../survey.ts';
 import { type ClusterFile, readClusterFile } from './compose/cluster-file.ts';
 import { findClusterFiles } from './compose/search.ts';
-import {
-  type MemberCommands,
-  membersInDocuments,
-  membersInProcfile,
-  procfilesIn,
-} from './local/member-commands.ts';
+import { type MemberCommands, membersInProcfile, procfilesIn } from './local/member-commands.ts';
 import { memberPortsOf } from './local/member-ports.ts';
 import { portSettingsIn } from './port-settings.ts';
 import { productOfCommand, stockClientOf } from './products.ts';
 
-export type ClusterSource = ClusterFile | MemberCommands;
+type SourceFile = ClusterFile | MemberCommands;
+
+export type ClusterSource = SourceFile | ObservedStart;
 
 export interface Recognition {
   /** Undefined if no file shows a cluster that is the thing to test. */
@@ -32,6 +30,7 @@ export function recogniseCluster(surveyed: ProjectSurvey, options: InitOptions):
   const { tree, isWeb, hasConsensus } = surveyed;
   const statedKind = kindStatedIn(options);
   if (statedKind === 'service') return { source: undefined, rows: [] };
+  if (options.observed !== undefined) return { source: options.observed, rows: [] };
   if (options.procfile !== undefined) {
     const source = membersInProcfile(tree.root, options.procfile);
     if (source.members.length === 0) throw usageError(`${options.procfile} has no commands`);
@@ -59,13 +58,11 @@ export function recogniseCluster(surveyed: ProjectSurvey, options: InitOptions):
   );
   if (best !== undefined)
     return { source: best, rows: others.slice(0, alternativesMax).map(alternativeRow) };
-  const documented = mayBeStore ? membersInDocuments(tree) : undefined;
   const unread = [...problems, ...procfiles.problems].filter(
     ({ from }) => !isWeb && !surveyed.parseErrors.some((error) => error.from === from),
   );
   return {
-    source:
-      documented && (isWanted || hasConsensus || areJoined(documented)) ? documented : undefined,
+    source: undefined,
     rows: [
       ...unread
         .slice(0, alternativesMax)
@@ -95,7 +92,7 @@ function isSubject(
 }
 
 /** Lower is better: the main Compose file, then a Procfile beside it, then those in subfolders. */
-function rankOf(source: ClusterSource, { compose }: ProjectSurvey): number {
+function rankOf(source: SourceFile, { compose }: ProjectSurvey): number {
   if ('members' in source) return depthOf(source.file) === 0 ? 1 : 3;
   if (!source.isReplicated) return 4;
   return source.file === compose?.file ? 0 : 2;
@@ -133,7 +130,7 @@ function areJoined({ members }: MemberCommands): boolean {
   );
 }
 
-const alternativeRow = (source: ClusterSource): InitRow => [
+const alternativeRow = (source: SourceFile): InitRow => [
   'or',
   `npx dsp init --${'members' in source ? 'procfile' : 'compose'} ${quoted(source.file)}`,
   'after you remove this draft',

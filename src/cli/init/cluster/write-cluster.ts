@@ -12,7 +12,8 @@ import { composeNodes } from './compose/nodes.ts';
 import { imageNodes } from './image-nodes.ts';
 import { localNodes, skeletonNodes } from './local/nodes.ts';
 import { withLogs } from './log-mapping.ts';
-import type { Draft, NodesDraft } from './nodes-draft.ts';
+import type { Draft, DraftFile, NodesDraft } from './nodes-draft.ts';
+import { observedNodes } from './observed/nodes.ts';
 import { variantOf } from './products.ts';
 import { promisesDraft } from './promises-draft.ts';
 import type { ClusterSource } from './recognise.ts';
@@ -38,7 +39,7 @@ export function writeCluster(
     ...client,
     lines: [...client.lines, ...promises.lines, ...varied.lines],
   });
-  const files = new Map([[configPath, text]]);
+  const files = new Map<string, DraftFile>([[configPath, { content: text }]]);
   for (const [file, content] of [...(nodes.files ?? []), ...(client.files ?? [])]) {
     const path = join(folder, file);
     if (existsSync(path)) throw alreadyExists(path, 'remove it to have it written again');
@@ -52,16 +53,23 @@ export function writeCluster(
     ([label]) => (label === 'next' ? 'steps' : 'found'),
   );
   return {
-    written: Array.from(files, ([path, content]) => writeNew(path, content)),
+    written: Array.from(files, ([path, { content, mode }]) => writeNew(path, content, mode)),
     rows: [
       ['system', surveyed.name, nodes.from],
       ...productRows(surveyed, nodes),
       ...found,
       ...steps,
       ...clusterSteps(surveyed, text, packages, dspPackage),
+      ...(source === undefined ? [scriptRow] : []),
     ],
   };
 }
+
+const scriptRow: InitRow = [
+  'or',
+  'npx dsp init -- ./start-cluster.sh',
+  'if a script starts the cluster; remove this draft first',
+];
 
 const productRows = ({ product }: ProjectSurvey, nodes: NodesDraft): InitRow[] =>
   product !== undefined && product.value === nodes.product
@@ -73,6 +81,7 @@ function nodesOf(
   surveyed: ProjectSurvey,
   speaksGrpc: boolean,
 ): NodesDraft {
+  if (source !== undefined && 'servers' in source) return observedNodes(source, speaksGrpc);
   if (source !== undefined)
     return 'members' in source
       ? localNodes(source, surveyed, speaksGrpc)
@@ -85,8 +94,10 @@ function nodesOf(
 function configText(name: string, nodes: NodesDraft, client: Draft): string {
   const imports = ['defineConfig', 'defineSystem', ...nodes.imports, ...client.imports].toSorted();
   const runtime = nodes.usesDocker ? ", runtime: 'docker'" : '';
-  // Redis knows its peers by the addresses from which they connect.
-  const network = nodes.product?.client === 'redis' && !nodes.usesDocker ? ", network: 'own'" : '';
+  // Redis knows its peers by the addresses from which they connect. Those of a `localCluster`
+  // expect localhost, and in protected mode accept no other.
+  const needsAddresses = nodes.product?.client === 'redis' && !imports.includes('localCluster');
+  const network = needsAddresses && !nodes.usesDocker ? ", network: 'own'" : '';
   return [
     `import { ${imports.join(', ')} } from 'dsp-harness';`,
     ...(nodes.preamble ?? []),

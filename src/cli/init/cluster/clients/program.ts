@@ -42,5 +42,5 @@ export const programDraft: Draft = {
   ],
   imports: ['clientProgram'],
   rows: [['client', file, 'a program, in any language']],
-  files: new Map([[file, program]]),
+  files: new Map([[file, { content: program }]]),
 };

@@ -79,7 +79,7 @@ export function composeNodes(
       ...missingFileRows(cluster),
       ...(credentials?.rows ?? []),
     ],
-    ...(override !== '' && { files: new Map([[jobsFileBeside(file), override]]) }),
+    ...(override !== '' && { files: new Map([[jobsFileBeside(file), { content: override }]]) }),
     usesDocker: runtime.usesDocker,
     product: store.product,
     images,

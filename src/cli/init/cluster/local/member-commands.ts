@@ -1,17 +1,13 @@
-/**
- * Finds the command lines that start a cluster on one machine: in a Procfile, a README or a script.
- */
+/** Finds the lines of a Procfile that start the members of a cluster. */
 import { basename, join } from 'node:path';
 import {
   procfilePort,
   readProcfile,
   variablesBeside,
 } from '../../../../compose/procfile/local-cluster.ts';
-import { logicalLines } from '../../../../compose/procfile/procfile.ts';
 import { DspError } from '../../../../core/errors.ts';
 import { shellWords } from '../../../../core/text/shell-words.ts';
 import { depthOf, type ProjectTree } from '../../project-tree.ts';
-import { memberPortsOf } from './member-ports.ts';
 
 export interface MemberCommand {
   readonly name: string;
@@ -21,7 +17,6 @@ export interface MemberCommand {
 
 export interface MemberCommands {
   readonly file: string;
-  readonly isProcfile: boolean;
   readonly members: readonly MemberCommand[];
   /** The Procfile's other lines. */
   readonly others: readonly MemberCommand[];
@@ -48,62 +43,7 @@ export function membersInProcfile(root: string, file: string): MemberCommands {
   const [members = []] = [...Map.groupBy(all, ({ words }) => programOf(words)).values()].toSorted(
     (a, b) => b.length - a.length,
   );
-  return { file, isProcfile: true, members, others: all.filter((each) => !members.includes(each)) };
-}
-
-const documents = /(^|\/)(readme(\.\w+)?|[\w-]*(cluster|start|run)[\w-]*\.sh)$/i;
-const documentsMax = 20;
-const membersMax = 7;
-const lineLengthMax = 2000;
-
-/** Lines of a README or a script that start the same program at three or more sets of ports. */
-export function membersInDocuments(tree: ProjectTree): MemberCommands | undefined {
-  for (const file of tree
-    .matching(documents)
-    .filter((each) => depthOf(each) <= 2)
-    .slice(0, documentsMax)) {
-    const commands = logicalLines(tree.read(file))
-      .filter(({ line }) => line.length <= lineLengthMax)
-      .map(({ line }) => bareCommand(line))
-      .filter((line) => serverCommand.test(line) && !/\$(?!GOPATH|HOME)|[<|`]/.test(line))
-      .map((line) => ({ name: '', line, words: wordsOf(line) }));
-    for (const [program, group] of Map.groupBy(commands, ({ words }) => programOf(words))) {
-      const members = otherProgram.test(program) ? undefined : firstCluster(group);
-      if (members !== undefined) return { file, isProcfile: false, members, others: [] };
-    }
-  }
-  return undefined;
-}
-
-/** Without a prompt, a comment, a redirection of its output or a final `&`. */
-const bareCommand = (line: string): string =>
-  line
-    .replace(/^([$>%] +)?(nohup )?/, '')
-    .replace(/\s(#|[\d&]?>).*$|&$/, '')
-    .trim();
-
-const serverCommand =
-  /^(\w+=\S* +)*([\w$~.-]*\/\S+|go|cargo|java|python3?|node|npm|dotnet|[a-z][\w-]* +-\S+)( |$)/;
-const otherProgram =
-  /^(curl|wget|http|grpcurl|docker|kubectl|ssh|nc|ab|wrk)\b|cli(ent)?\b|ctl\b|bench/i;
-
-/** The first run of lines in which each has ports that no other has. A README may show several. */
-function firstCluster(commands: readonly MemberCommand[]): MemberCommand[] | undefined {
-  const distinct = [...new Map(commands.map((each) => [each.line, each])).values()].slice(
-    0,
-    4 * membersMax,
-  );
-  for (const start of distinct.keys())
-    for (let count = Math.min(membersMax, distinct.length - start); count >= 3; count--) {
-      const members = distinct.slice(start, start + count);
-      const ports = memberPortsOf(
-        members.map(({ words }) => words),
-        false,
-      );
-      if (ports.every((each) => each !== undefined && each.peers.length === ports[0]?.peers.length))
-        return members.map(({ line, words }, index) => ({ name: `n${index + 1}`, line, words }));
-    }
-  return undefined;
+  return { file, members, others: all.filter((each) => !members.includes(each)) };
 }
 
 /** The words of the line's last command. Empty for a line with an open quote. */

@@ -29,19 +29,14 @@ test("a web application's Procfile is no cluster", () => {
   expect(drafted({ Procfile, 'server.js': '' }).text).toContain('defineWorkload');
 });
 
-test('takes the commands of a README, where the first member has default ports', () => {
+test('the first member of a Procfile may have default ports', () => {
   const { text } = drafted({
-    'README.md': `Run it:
-    $ ./kv -id a ~/a &
-    $ ./kv -id b -http :8002 -raft :7002 -join :8001 ~/b > b.log
-    $ ./kv -id c -http :8003 -raft :7003 \\
-        -join :8001 ~/c
-${thrice('curl -s localhost:800#/a')}`,
+    Procfile: `a: ./kv -id a ~/a
+b: ./kv -id b -http :8002 -raft :7002 -join :8001 ~/b
+c: ./kv -id c -http :8003 -raft :7003 -join :8001 ~/c`,
   });
-  expect(text).toContain(
-    "n1: { command: './kv -id a ~/a', client: 8001, peers: [7001], data: '~/a' },",
-  );
-  expect(text).toContain("~/c', client: 8003, peers: [7003], data: '~/c', dependsOn: ['n1'] },");
+  expect(text).toContain("a: { client: 8001, peers: [7001], data: '~/a' },");
+  expect(text).toContain("c: { client: 8003, peers: [7003], data: '~/c', dependsOn: ['a'] },");
 });
 
 test.each([{}, { 'server.js': 'app.listen(3000)', 'raft.js': '' }])(

@@ -20,9 +20,8 @@ export function localNodes(
   { tree, host }: ProjectSurvey,
   speaksGrpc: boolean,
 ): NodesDraft {
-  const { file, isProcfile, members, others } = commands;
-  // A script is usually run from the project's root.
-  const folder = file.endsWith('.sh') ? '.' : dirname(file);
+  const { file, members, others } = commands;
+  const folder = dirname(file);
   const program = fromProgram(members[0]!.words);
   const product = productOfCommand(program.join(' '));
   const settings = members.map((member) =>
@@ -33,10 +32,7 @@ export function localNodes(
     const otherWords = members.flatMap((other) => (other.name === name ? [] : other.words));
     const data = dataPathsOf(words, otherWords);
     const { client = 8001 + index, peers = [] } = ports[index] ?? {};
-    const entry = new Map<string, Literal>(isProcfile ? [] : [['command', line]]).set(
-      'client',
-      client,
-    );
+    const entry = new Map<string, Literal>([['client', client]]);
     if (peers.length > 0) entry.set('peers', peers);
     if (data.length > 0) entry.set('data', data.length === 1 ? data[0]! : data);
     if (joins(line) && !joins(members[0]!.line)) entry.set('dependsOn', [members[0]!.name]);
@@ -54,19 +50,14 @@ export function localNodes(
     rows.push(['next', `build ${join(folder, program[0]!)}`, `${file} starts it`]);
   if (!host.isLinux) rows.push(['next', 'use Linux', 'servers run as processes only there']);
   const serverSettings = settings.map((words) => words.join(' '));
-  const option = isProcfile
-    ? `procfile: ${projectPathCode(file)}`
-    : `folder: ${projectPathCode(folder)}`;
   return {
     from: file,
     lines: [
-      guess(
-        `from ${file}, ${isProcfile ? '' : 'the commands, '}the ports, and the data path that becomes each node's disk`,
-      ),
+      guess(`from ${file}, the ports, and the data path that becomes each node's disk`),
       ...(others.length > 0
         ? [guess(`not members, so not started: ${commentText(otherNames)}`)]
         : []),
-      ...roleLines(entries, option),
+      ...roleLines(entries, `procfile: ${projectPathCode(file)}`),
     ],
     imports: ['localCluster'],
     rows,

@@ -1,0 +1,76 @@
+/** What `dsp init` says about an observed script. */
+import { plural } from '../../../../core/findings/explore.ts';
+import { titleOf } from '../../../../core/model/observed-start.ts';
+import type { InitRow } from '../../row.ts';
+import { commentText } from '../../typescript.ts';
+import type { Analysis } from './analysis.ts';
+import { portsWith } from './ports.ts';
+import { savedFolder } from './saved-files.ts';
+
+export interface ObservedFacts extends Analysis {
+  readonly hasJob: boolean;
+  readonly hasData: boolean;
+  /** The saved files that the set-up had written. */
+  readonly results: readonly string[];
+}
+
+export function observedRows(facts: ObservedFacts): InitRow[] {
+  const { roles, leftOut, data, setUp, saved } = facts;
+  const members = roles.flatMap((role) => [...role.members]);
+  const withoutData = members.filter(([, server]) => data.get(server)!.folders.length === 0);
+  const outside = members.flatMap(([, server]) => data.get(server)!.outside);
+  const built = [...saved.built].map((path) => saved.pathText(path));
+  const rows = [
+    ...roles.map(({ name, members }) => [
+      'role',
+      `${name} (${plural(members.size, 'node')})`,
+      titleOf([...members.values()][0]!.run),
+    ]),
+    ...leftOut.map((server) => [
+      'excluded',
+      `${titleOf(server.run)} at port ${portsWith(server, 'tcp')[0]}`,
+      'it called no other server, and none called it',
+    ]),
+    ...setUpRows(facts),
+    ...setUp.unfinished.map((run) => [
+      'excluded',
+      titleOf(run),
+      'it called the servers, and never ended; if it waits for an answer, pipe that into the script',
+    ]),
+    withoutData.length > 0 && [
+      'warning',
+      `no data: ${withoutData.map(([name]) => name).join(', ')}`,
+      'they wrote no file; if they do so later, add `data`',
+    ],
+    outside.length > 0 && [
+      'warning',
+      `outside the project: ${some(outside)}`,
+      'the nodes will write to the real path',
+    ],
+    saved.files.size > 0 && [
+      'next',
+      `look at ${savedFolder}/ before you commit it`,
+      'it may have keys that the script generated',
+    ],
+    built.length > 0 && [
+      'next',
+      `build ${some(built)}`,
+      'the script made it in the sandbox, where it is not kept',
+    ],
+  ];
+  return rows
+    .filter((row) => row !== false)
+    .map((row) => row.map((cell) => commentText(cell, 120)));
+}
+
+function setUpRows({ setUp: { obstacle }, hasJob, hasData, results }: ObservedFacts): InitRow[] {
+  if (obstacle === undefined)
+    return hasJob ? [['job', 'set-up', 'the commands that called the servers']] : [];
+  return [
+    ['set-up', hasData ? 'kept as initial data' : 'FILL IN: its data could not be kept', obstacle],
+    ...results.map((path) => ['file', path, 'the set-up wrote it, and your client may need it']),
+  ];
+}
+
+const some = (paths: readonly string[]): string =>
+  paths.length === 1 ? paths[0]! : `${paths[0]} and ${paths.length - 1} more`;

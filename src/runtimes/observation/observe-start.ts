@@ -1,0 +1,186 @@
+/** Runs a project's start script once, and records what it starts (ADR 57). */
+import { spawnSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as wait } from 'node:timers/promises';
+import { parseEnv } from 'node:util';
+import { environmentError, usageError } from '../../core/errors.ts';
+import { isFolder, realPath } from '../../core/host/paths.ts';
+import {
+  type ObservedServer,
+  type ObservedStart,
+  titleOf,
+} from '../../core/model/observed-start.ts';
+import { visibleLine } from '../../core/text/visible-text.ts';
+import { redactor } from '../../redaction/current.ts';
+import { mayBeSecretVariable } from '../../redaction/server-command.ts';
+import { openClosedSandbox, requireClosedSandbox } from '../test-sandbox/closed-sandbox.ts';
+import { archiveOf } from './archive.ts';
+import { Patience } from './patience.ts';
+import { refusalOf } from './refusal.ts';
+import { TracedScript } from './traced-script.ts';
+
+export interface ObservationSpec {
+  readonly command: readonly string[];
+  readonly folder: string;
+  readonly signal: AbortSignal;
+  readonly report: (line: string) => void;
+  /** Asked while the servers still run: whether their data will be kept. */
+  readonly keepsData: (start: ObservedStart) => boolean;
+}
+
+const pollMs = 250;
+const lineLengthMax = 300;
+const minutesMax = 10;
+/** Servers write some of what they have learned, such as their peers, only once a minute. */
+const lingerSeconds = 65;
+const stopSecondsMax = 20;
+/** A shorter value, such as `1`, would match unrelated text. */
+const secretLengthMin = 6;
+
+/** Throws a usage error if the script starts no cluster. Disposal discards all that it wrote. */
+export async function observeStart(
+  spec: ObservationSpec,
+): Promise<ObservedStart & AsyncDisposable> {
+  const { command, report } = spec;
+  const folder = realPath(spec.folder);
+  requireClosedSandbox();
+  requireStrace();
+  const { environment, withheld, secrets } = variablesFor(folder);
+  await using resources = new AsyncDisposableStack();
+  const sandbox = resources.use(
+    await openClosedSandbox({
+      folder: join(folder, '.dsp-init'),
+      workingFolder: folder,
+      routes: [],
+      outside: [],
+      warn: report,
+    }),
+  );
+  const script = resources.use(new TracedScript(command, folder, environment, sandbox));
+  const servers = await untilStarted(script, spec);
+  const { runs } = script.log;
+  const lastLines = script.lastLines.map((line) => redactor().text(line));
+  const blocked = await sandbox.blocked();
+  const refusal = refusalOf({ command, runs, servers, lastLines, blocked, withheld });
+  if (refusal !== undefined) {
+    report(lastLines.length === 0 ? 'it printed nothing' : 'its last lines:');
+    for (const line of lastLines) report(`  ${visibleLine(line.slice(0, lineLengthMax))}`);
+    throw refusal;
+  }
+  const start: ObservedStart = {
+    folder,
+    command,
+    environment: runs[0]!.environment,
+    secrets,
+    runs,
+    servers,
+    unfinished: new Set(runs.filter(({ pids }) => pids.size > 0)),
+    root: sandbox.root,
+    archive: (path, entries) => archiveOf(sandbox.root + path, entries, secrets),
+  };
+  if (spec.keepsData(start)) {
+    report(`waiting ${lingerSeconds} s for the servers to write their set-up to disk`);
+    await follow(script, lingerSeconds, () => false, spec.signal);
+  }
+  await stopServers(script, servers, spec.signal);
+  const kept = resources.move();
+  return { ...start, [Symbol.asyncDispose]: () => kept.disposeAsync() };
+}
+
+function requireStrace(): void {
+  const version = /version (\d+\.\d+)/.exec(String(spawnSync('strace', ['-V']).stdout))?.[1];
+  // Version 5.3 added --seccomp-bpf.
+  if (version === undefined || /^([0-4]\.|5\.[0-2]$)/.test(version))
+    throw environmentError(
+      'dsp needs strace 5.3 or later to observe a script',
+      'install it, as with apt-get install strace',
+    );
+}
+
+/** A secret that the script never gets cannot reach its files, in any encoding. */
+function variablesFor(folder: string) {
+  const isSecret = ([name, value = '']: [string, string | undefined]): boolean =>
+    mayBeSecretVariable(name, value);
+  const shell = Object.entries(process.env);
+  const envFile = join(folder, '.env');
+  const hasEnvFile = existsSync(envFile) && !isFolder(envFile);
+  const ofFile = Object.entries(hasEnvFile ? parseEnv(readFileSync(envFile, 'utf8')) : {});
+  const withheld = shell.filter(isSecret);
+  const secrets = [...withheld, ...ofFile.filter(isSecret)]
+    .map(([, value]) => value!)
+    .filter((value) => value.length >= secretLengthMin && !existsSync(value));
+  for (const secret of secrets) redactor().addSecret(secret);
+  const given = Object.fromEntries(shell.filter((each) => !withheld.includes(each)));
+  return {
+    // No proxy of the shell can be reached from the sandbox.
+    environment: { ...given, PWD: folder, no_proxy: '*' },
+    withheld: withheld.map(([name]) => name).filter((name) => name !== 'PWD'),
+    secrets,
+  };
+}
+
+async function untilStarted(
+  script: TracedScript,
+  { signal, report }: ObservationSpec,
+): Promise<ObservedServer[]> {
+  const began = performance.now();
+  const patience = new Patience();
+  const reported = new Set<unknown>();
+  for (;;) {
+    await wait(pollMs);
+    signal.throwIfAborted();
+    const { hasEnded } = script;
+    script.catchUp();
+    const { runs, news } = script.log;
+    const servers = script.servers();
+    for (const { run, ports } of servers)
+      if (!reported.has(run) && reported.add(run))
+        report(`  ${titleOf(run)} listens at port ${ports[0]!.port}`);
+    const seconds = (performance.now() - began) / 1000;
+    const state = { seconds, news, runs, servers, cpuSeconds: script.cpuSeconds() };
+    if (hasEnded || (runs[0]?.status ?? 0) !== 0 || patience.isOver(state)) return servers;
+    if (seconds > minutesMax * 60)
+      throw usageError(
+        `the script was still starting programs after ${minutesMax} minutes`,
+        'build beforehand, and leave out what the script runs once the cluster is up',
+      );
+  }
+}
+
+/**
+ * Some servers write their data only when they stop. All else is paused first, because a script may
+ * restart its servers or remove their files.
+ */
+async function stopServers(
+  script: TracedScript,
+  servers: readonly ObservedServer[],
+  signal: AbortSignal,
+): Promise<void> {
+  const pidsOf = (runs: ObservedServer['family']): number[] =>
+    runs.flatMap(({ pids }) => [...pids]);
+  const members = servers.flatMap(({ family }) => family);
+  script.signal(pidsOf(script.log.runs.filter((run) => !members.includes(run))), 'SIGSTOP');
+  script.signal(
+    servers.flatMap(({ run }) => [...run.pids].slice(0, 1)),
+    'SIGTERM',
+  );
+  await follow(script, stopSecondsMax, () => pidsOf(members).length === 0, signal);
+  script.signal(pidsOf(script.log.runs), 'SIGKILL');
+  await follow(script, 1, () => false, signal);
+}
+
+/** Reads the trace for that long at most. */
+async function follow(
+  script: TracedScript,
+  seconds: number,
+  isDone: () => boolean,
+  signal: AbortSignal,
+): Promise<void> {
+  const deadline = performance.now() + seconds * 1000;
+  while (!isDone() && !script.hasEnded && performance.now() < deadline) {
+    await wait(pollMs);
+    signal.throwIfAborted();
+    script.catchUp();
+  }
+}
