@@ -28,7 +28,7 @@ export const failover: Nemesis = {
       value as TargetedLinks,
       cluster,
       (links) => cluster.links.errors!.demote(links),
-      'no connection to PostgreSQL, MySQL or Redis that was open at its start sent a write',
+      'no connection to PostgreSQL, MySQL or Redis that was open when the fault began sent a write',
     ),
   async heal({ links }) {
     const errors = await links.errors!.injectedErrors(family);

@@ -38,7 +38,7 @@ async function leaveCluster(cluster: Cluster, node: NodeId): Promise<string> {
   try {
     return await Promise.race([
       callLeave(cluster, node, ended.signal).then(() => 'answered'),
-      tooLate.then(() => `no answer in ${leaveMsMax} ms`),
+      tooLate.then(() => `no response in ${leaveMsMax} ms`),
     ]);
   } finally {
     ended.abort();

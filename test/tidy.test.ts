@@ -307,6 +307,13 @@ describe('words', () => {
     expect(silent.map(({ path }) => path)).toEqual([]);
   });
 
+  test('no source uses a phrase for which the field has a word', () => {
+    const found = parts.flatMap(({ path, lines }) =>
+      lines.flatMap((line, at) => (dialect.test(line) ? [`${path}:${at + 1}`] : [])),
+    );
+    expect(found).toEqual([]);
+  });
+
   test('no comment is wider than 100 columns', () => {
     const wide = sources.flatMap(({ path, lines }) =>
       lines.flatMap((line, at) => (isWideComment(line) ? [`${path}:${at + 1}`] : [])),
@@ -314,6 +321,9 @@ describe('words', () => {
     expect(wide).toEqual([]);
   });
 });
+
+/** Write "timed out", "had no data", "was the first candidate", "took effect" and "is active". */
+const dialect = /\b(in vain|judged nothing|nothing judged|stood first|took hold|in force)\b/i;
 
 /** A long address cannot be wrapped. */
 const isWideComment = (line: string): boolean =>

@@ -41,7 +41,7 @@ export const detection = {
     'suspect-within-ms':
       'how soon all others must suspect a dead node, and trust a live one again (default 2000, or what the system promises)',
     'suspect-after-ms':
-      'the shortest silence after which a node suspects another (default unknown, or what the system promises); a simulated network that causes longer ones excuses wrong suspicions',
+      'the shortest silence after which a node suspects another (default unknown, or what the system promises); a simulated network that causes longer ones makes wrong suspicions legal',
     'alive-every-ms':
       'how often a node tells the others that it is alive (default 0, or what the system promises)',
   },

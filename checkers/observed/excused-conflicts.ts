@@ -32,7 +32,7 @@ export function excusedConflict(
   const nearLosses = losses.filter(({ timeNs }) => timeNs <= latestNs && timeNs >= earliestNs);
   const causes = causesText(nearFaults, nearLosses);
   if (conflict === first)
-    return { summary: `${conflict.summary}, which is excused by ${causes}`, events };
+    return { summary: `${conflict.summary}, which is explained by ${causes}`, events };
   const summary = `${conflict.summary}, which is a violation unless ${conditionText(nearFaults, causes)}`;
   return { summary, events, isUndecided: true };
 }

@@ -284,7 +284,7 @@ describe('groups', () => {
   });
 });
 
-describe('an invariant that judges nothing names', () => {
+describe('an invariant without data names', () => {
   const name = 'applied-entries-are-on-a-majority';
   const last = enters('n3', 5);
   const steps = [...commitsAlone(3), last];

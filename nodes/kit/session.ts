@@ -86,7 +86,7 @@ function valueOf(response: ResponseFrame): unknown {
   const { ok, value, code } = response as unknown as Readonly<Record<string, unknown>>;
   if (ok === true) return value;
   if (isSessionErrorCode(code)) throw refusal(code);
-  throw new SessionError('bad-answer', `the node answered ${JSON.stringify(response)}`);
+  throw new SessionError('bad-answer', `unexpected response: ${JSON.stringify(response)}`);
 }
 
 /** The errors are cached, because a cluster without a leader refuses thousands of requests. */

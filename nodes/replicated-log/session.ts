@@ -72,7 +72,7 @@ export async function openSession(
     async 'write-key'(key, value, signal) {
       const revision = await request({ call: 'put', key, value }, signal);
       if (typeof revision === 'number') return revision;
-      throw new SessionError('bad-answer', 'the write was answered without its revision');
+      throw new SessionError('bad-answer', 'the response to the write has no revision');
     },
     'read-events': async (from, signal) =>
       (await watch.read(from, signal)) as readonly WatchedEvent[],

@@ -139,7 +139,7 @@ describe('a file of an earlier version', () => {
     const lines = ['invalid availability not-recovered', `${exit} exit code _`];
     const policy = knowing(...lines);
     expect(policy.warnings).toEqual([
-      expect.stringMatching(/known\.txt:2: .* excuses all crashes/),
+      expect.stringMatching(/known\.txt:2: .* suppresses all crashes/),
     ]);
     const gate = gateOf(policy, runOf(notRecovered, await crash('TypeError: a: b; c')));
     expect(gate).toMatchObject({ passed: true, gone: [], inexact: lines });

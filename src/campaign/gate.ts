@@ -143,13 +143,13 @@ export function gateLines(gate: GateResult): string[] {
     ...part('too wide or outdated, replace with the known fingerprints above', gate.inexact),
     ...(mayNarrow
       ? [
-          '  such broad lines also excuse new bugs of other requests or faults; npx dsp known narrows them',
+          '  such broad lines also suppress new bugs of other requests or faults; npx dsp known narrows them',
         ]
       : []),
     ...part('allowed by --fail-on', gate.allowed),
     ...part('known, but gone from these runs', gate.gone),
     ...(gate.gone.some(namesNoRequest)
-      ? ['  remove those that name no request: they are broad, and would excuse a new bug']
+      ? ['  remove those that name no request: they are broad, and would suppress a new bug']
       : []),
   ];
 }

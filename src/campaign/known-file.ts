@@ -37,7 +37,7 @@ export function readKnownFile(path: string): KnownLine[] {
     const [fingerprint = text] = prefixes;
     const where = `--known: ${path}:${index + 1}`;
     if (isErrorFingerprint(fingerprint))
-      throw usageError(`${where}: an error cannot be excused`, 'remove the line');
+      throw usageError(`${where}: an error cannot be listed as known`, 'remove the line');
     if (!/^(invalid|unknown|warning|unreached) \S+ \S/.test(fingerprint))
       throw usageError(
         `${where}: ${shown(line)} is not a fingerprint`,
@@ -49,7 +49,7 @@ export function readKnownFile(path: string): KnownLine[] {
     const covered = tooBroad.find(([pattern]) => pattern.test(fingerprint))?.[1];
     if (covered === undefined) return [known];
     const hint = 'replace it with the fingerprints that the gate lists as known';
-    return [{ ...known, warning: `${where}: "${fingerprint}" excuses ${covered}; ${hint}` }];
+    return [{ ...known, warning: `${where}: "${fingerprint}" suppresses ${covered}; ${hint}` }];
   });
 }
 

@@ -146,7 +146,7 @@ test('--fail-on invalid lets unknown runs pass, but no error', () => {
 
 test('invalid lines are rejected with their line number', () => {
   expect(() => knowing('\nstale reads')).toThrow(/known\.txt:2: .* is not a fingerprint/);
-  expect(() => knowing('error harness hung')).toThrow('cannot be excused');
+  expect(() => knowing('error harness hung')).toThrow('cannot be listed as known');
   expect(() => readPolicy(folder)).toThrow('cannot be read');
   expect(() => readPolicy(undefined, '')).toThrow('--fail-on');
 });

@@ -55,7 +55,7 @@ export function unknownName(printed: string): Error {
   const suggestion = near.length > 0 ? `did you mean ${near.join(', ')}? ` : '';
   return usageError(
     `${printed} is not a name that dsp can explain`,
-    `${suggestion}dsp explain lists the names; for a fault or rule of your own, explain ACTION or rule`,
+    `${suggestion}dsp explain lists the names; for a custom fault or rule, explain ACTION or rule`,
   );
 }
 

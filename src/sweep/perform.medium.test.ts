@@ -177,7 +177,7 @@ test('a step cannot inject a fault that it has not declared', async () => {
   );
 });
 
-test('a wait in vain ends the step with its reason, and heals its faults', async () => {
+test('a timeout ends the step with its reason, and heals its faults', async () => {
   const { record, faults } = await new ToyCluster().run(async (controls) => {
     await performStep(controls, {
       async run() {
@@ -187,7 +187,7 @@ test('a wait in vain ends the step with its reason, and heals its faults', async
     });
     return controls;
   });
-  expect(record.missed).toBe('waited 3 s in vain until a write was accepted');
+  expect(record.missed).toBe('timed out after 3 s waiting until a write was accepted');
   expect(faults.active).toEqual([]);
 });
 

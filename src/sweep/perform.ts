@@ -5,7 +5,7 @@ import type { StepControls } from './controls.ts';
 import type { Step } from './step.ts';
 import { Unreached } from './unreached.ts';
 
-/** Injects the step's faults and heals them, also after a wait in vain. */
+/** Injects the step's faults and heals them, also after a timeout. */
 export async function performStep(controls: StepControls, step: Pick<Step, 'run'>): Promise<void> {
   try {
     using _script = controls.inScript();

@@ -186,7 +186,7 @@ export class StepCore {
     pollMs?: number,
   ): Promise<void> {
     if (!(await this.waitFor(hasHappened, secondsMax, pollMs)))
-      throw new Unreached(`waited ${Math.round(secondsMax)} s in vain until ${event}`);
+      throw new Unreached(`timed out after ${Math.round(secondsMax)} s waiting until ${event}`);
   }
 
   /** Lets the present state last this long. It may end early, but nothing has to happen. */

@@ -23,7 +23,7 @@ export interface StepRecord {
   readonly keys: Key[];
   suspect?: NodeId;
   states?: StepStates;
-  /** A failover that was awaited in vain, with a stopwatch that began with the wait. */
+  /** A failover whose wait timed out, with a stopwatch that began with the wait. */
   overdue?: {
     readonly role: RoleNodes;
     readonly old: NodeId;

@@ -5,7 +5,7 @@ import type { SweptSystem } from './planner/system.ts';
 import type { Obstacle, StepSpec, UntriedSteps } from './step-spec.ts';
 
 export interface Step extends StepSpec {
-  /** Injects its faults, observes its condition and heals. A wait in vain throws `Unreached`. */
+  /** Injects its faults, observes its condition and heals. A timeout throws `Unreached`. */
   run(controls: StepControls): Promise<void>;
   /** Why it is left out after all, for what earlier steps have shown. */
   readonly lateObstacle?: ((controls: StepControls) => Obstacle | undefined) | undefined;

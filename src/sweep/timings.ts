@@ -64,7 +64,7 @@ export class Timings {
     this.#slowestRecovery = Math.max(this.#slowestRecovery, slowestRecovery);
   }
 
-  /** Whether a step has seen the role fail over, or has waited for that in vain. */
+  /** Whether a step has seen the role fail over, or has timed out waiting for that. */
   hasMeasured(role: string): boolean {
     const { failovers, hasNoFailover, lateElections } = this.#of(role);
     return hasNoFailover || failovers.length + lateElections.length > 0;
@@ -86,7 +86,7 @@ export class Timings {
     this.#update(name, { hasNoFailover: true });
   }
 
-  /** The role does elect leaders, although a wait for that was in vain. */
+  /** The role does elect leaders, although a wait for that timed out. */
   noteLateElection({ name }: RoleNodes, seconds: number): void {
     const { lateElections } = this.#of(name);
     if (lateElections.length === secondChancesMax) return;
@@ -127,7 +127,7 @@ export class Timings {
     return Math.max(outageSecondsMin, Math.min(seconds, this.#patience(seconds)));
   }
 
-  /** How long to wait for a failover. The whole patience is spent in vain at most once per role. */
+  /** How long to wait for a failover. The full wait times out at most once per role. */
   failoverSecondsMax({ name }: RoleNodes): number {
     const measured = Math.max(outageSecondsMin, 3 * this.#slowestFailover(name));
     const patience = this.#patience(Math.max(measured, ...this.#of(name).lateElections));

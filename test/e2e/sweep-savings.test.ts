@@ -1,4 +1,4 @@
-/** What a sweep of real nodes leaves out: the proxies of most steps, and waits that are in vain. */
+/** What a sweep of real nodes leaves out: the proxies of most steps, and waits that time out. */
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, test } from 'vitest';

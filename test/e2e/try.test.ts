@@ -38,7 +38,7 @@ test('a working configuration gets each stage and the next command, but no verdi
 
 test.each([
   ['no-logs', 'process', /add `logs: 'zookeeper'` to the system/],
-  ['silent-logs', 'process', /! events +none seen.*log level.*nothing judged the pattern/s],
+  ['silent-logs', 'process', /! events +none seen.*log level.*no data for the pattern/s],
   [
     'few-events',
     'sim',

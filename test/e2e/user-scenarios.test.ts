@@ -62,7 +62,9 @@ test('a condition that is never reached is unknown, and names its line', async (
     'await cluster.pause(cluster.nodes);\nawait until.writes(1, { secondsMax: 2 });',
   );
   expect(await run(`${simulated} --scenario ${file}`)).toMatchObject({ exitCode: 2 });
-  expect(verdict().summary).toContain('own.ts:4: waited 2 s for 1 acknowledged write, and saw 0');
+  expect(verdict().summary).toContain(
+    'own.ts:4: timed out after 2 s waiting for 1 acknowledged write, and saw 0',
+  );
 });
 
 test('a simulated scenario replays exactly, if the user names its file', async () => {

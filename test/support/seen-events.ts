@@ -36,7 +36,7 @@ export function twoLeaders(events: readonly Traced[]): CheckResult {
   };
 }
 
-/** One invariant has judged nothing, and one has held. */
+/** One invariant has had no data, and one has held. */
 export const generationChecks: readonly CheckResult[] = [
   {
     checker: 'one-vote-per-generation',

@@ -148,7 +148,7 @@ const disruptingCandidate = clueFinder({
     if (type !== 'followed-leaders-stay' || left === undefined) return;
     const first = events.find(({ generation }) => generation === left.generation)!;
     yield clue(
-      `${first.node} had raised its generation to ${left.generation} by itself ${offsetText(first.timeNs, left.timeNs)}, and the others adopted it`,
+      `${first.node} had raised its generation to ${left.generation} unprompted ${offsetText(first.timeNs, left.timeNs)}, and the others adopted it`,
       [first, `began generation ${left.generation}`],
     );
   },

@@ -12,7 +12,7 @@ export class Explain extends DspCommand {
   static override summary = summaries.explain;
   static override description =
     'It says what the name means, what to do about it, and which page of the manual has more. ' +
-    'It loads no configuration, so it does not know the names of your own faults, rules and checkers.';
+    'It loads no configuration, so it does not know the names of your custom faults, rules and checkers.';
   static override examples = [
     'dsp explain kill:leader',
     'dsp explain lost-reply:api:db',

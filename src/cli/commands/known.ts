@@ -15,8 +15,8 @@ export class Known extends DspCommand {
   static override summary = summaries.known;
   static override description =
     'Each new violation and warning gets a line and a comment. ' +
-    'A broad line, which names no request or fault, is replaced by the findings that it excused, and other lines stay. ' +
-    'Errors and unknown results are not added, because they would excuse a run that tested nothing.';
+    'A broad line, which names no request or fault, is replaced by the findings that it matched, and other lines stay. ' +
+    'Errors and unknown results are not added, because they would pass a run that tested nothing.';
   static override examples = ['dsp known', 'dsp known results/latest --file ci/known.txt'];
   static override args = { run: runArgument };
   static override flags = {

@@ -15,11 +15,11 @@ const budgetSecondsMax = 7 * 86_400;
 const conflicts = {
   only: 'a search chooses its steps; --skip leaves some out',
   scenario: 'a search chooses its steps; --skip leaves some out',
-  tries: 'a search repeats what it finds by itself',
+  tries: 'a search already repeats what it finds',
   'time-limit': 'the budget is the time limit',
   repeat: 'give a larger budget instead',
   'until-fail': '--stop-on-violation ends a search at its first finding',
-  'check-determinism': 'a search runs each finding again by itself',
+  'check-determinism': 'a search already reruns each finding',
   keep: 'the command of a finding takes --keep',
 };
 

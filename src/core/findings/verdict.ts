@@ -189,7 +189,7 @@ export interface CheckResult {
   readonly pattern?: string;
   /** What such an invariant would need to judge anything, as phrases: `the event vote-granted`. */
   readonly lacked?: readonly string[];
-  /** The roles that declare its pattern and in which it judged nothing, if it held in others. */
+  /** The roles that declare its pattern and in which it had no data, if it held in others. */
   readonly idleRoles?: readonly string[];
   /**
    * Only in the check `patterns`: the checkers of each declared pattern, or what it would take to

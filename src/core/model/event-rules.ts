@@ -58,7 +58,7 @@ interface NamedRule {
   readonly by: readonly string[];
   /** The event group whose nodes it judges; absent for all nodes. */
   readonly group?: string;
-  /** The workload checks nothing, so the run is `unknown` if this judges nothing either. */
+  /** The workload checks nothing, so the run is `unknown` if this has no data either. */
   readonly isRequired?: true;
 }
 

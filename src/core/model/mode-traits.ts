@@ -81,7 +81,7 @@ export const loadSecondsMaxOf = (plan: Plan): number =>
     ? plan.timeLimitSeconds
     : stepsPerRole(plan) * (plan.roles?.length ?? 1) * stepSecondsOf(plan);
 
-/** A step that breaks its cluster is followed by further waits in vain, and by a new start. */
+/** A step that breaks its cluster is followed by further timeouts, and by a new start. */
 const stepSecondsOf = (plan: Plan): number =>
   (replacesClusters(plan) ? 3 : 1) *
   (10 + (hasFixedBound(plan) ? plan.recoveryBoundSeconds : patienceSeconds));

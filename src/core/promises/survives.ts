@@ -71,7 +71,7 @@ export const survivedFaults: Readonly<Record<SurvivableFault, PromiseDefinition<
   'hung-disk': {
     ...listed(
       'hung-disk',
-      "Writes go on within the time of a failover while one node's disk hangs",
+      "Writes resume within the failover time while one node's disk hangs",
       servedDisks,
     ),
     isJudgedBy: (workload) => !hasAnyCheck(workload, ...withoutRequiredWrites),
@@ -96,7 +96,7 @@ export const survivedFaults: Readonly<Record<SurvivableFault, PromiseDefinition<
   ),
   'empty-disk': damage(
     'empty-disk',
-    'A node with an empty data folder rejoins the cluster by itself, and spreads no loss',
+    'A node with an empty data folder rejoins the cluster automatically, and causes no data loss on other nodes',
     'three replicas',
   ),
 };

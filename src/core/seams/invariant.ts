@@ -68,7 +68,7 @@ export type InvariantResult =
       readonly kind: 'held';
       readonly summary: string;
       readonly judged?: number;
-      /** The roles of a user's system in which it judged nothing. */
+      /** The roles of a user's system in which it had no data. */
       readonly idleRoles?: readonly string[];
       readonly caveats?: readonly Caveat[];
     }

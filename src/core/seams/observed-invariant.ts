@@ -50,7 +50,7 @@ export interface Needs<Name extends TraceEventName = TraceEventName> {
 /** Gets the events of one group in the order of their arrival. It returns only violations. */
 export interface ObservedJudge<Name extends TraceEventName = TraceEventName> {
   onEvent(event: Observed<Name>): InvariantResult | undefined;
-  /** dsp has waited in vain from `sinceNs` to `timeNs`, without a fault, for a rule's event. */
+  /** A wait for a rule's event, from `sinceNs` to `timeNs` without a fault, has timed out. */
   onOverdue?(wait: ObservedStamp): InvariantResult | undefined;
   /** For violations that a later event might have explained. */
   atEnd?(): InvariantResult | undefined;
@@ -64,7 +64,7 @@ export interface ObservedGroup {
   readonly nodes: ReadonlySet<NodeId>;
   /** It knows faults and flushes only if the nodes have a rule. */
   readonly conditions: NodeConditions;
-  /** Records that one case was compared. An invariant without a case has judged nothing. */
+  /** Records that one case was compared. An invariant without a case has had no data. */
   countCase(): void;
   /** The same for events of one stream of one process, between which it kept its memory. */
   streamOf(event: ObservedStamp): string;

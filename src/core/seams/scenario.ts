@@ -128,7 +128,7 @@ export interface PlacedWaitOptions extends WaitOptions {
   readonly notAt?: NodeNames;
 }
 
-/** What a scenario can wait for. A wait in vain ends the round as not tested. */
+/** What a scenario can wait for. A timeout ends the round as not tested. */
 export interface ScenarioWaits {
   /** This many writes [1] begin from now on, and are acknowledged. */
   writes(count?: number, options?: PlacedWaitOptions): Promise<void>;

@@ -7,7 +7,7 @@ export const effects = {
   graded: 'A violation, or a warning if dsp is not sure that the system is wrong.',
   isolation: 'The run is `invalid (safety)`, unless the isolation level allows this anomaly.',
   warning: 'A warning: probably a bug, but the run stays valid, unless `--fail-on` has `warning`.',
-  note: 'A note, which does not change the verdict by itself.',
+  note: 'A note. It does not change the verdict.',
   unknown: 'Without a violation the run is `unknown`, because a part of it could not be judged.',
 };
 

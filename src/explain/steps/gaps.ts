@@ -20,7 +20,7 @@ const descriptions: Readonly<Record<string, readonly [what: string, next: string
     ],
     'outside-state': [
       'A write survived although it was on none of the disks, so no power loss could have lost one',
-      'Keep all data in `dataFolder`, including logs of writes and backups that a node restores by itself.',
+      'Keep all data in `dataFolder`, including logs of writes and backups that a node restores automatically.',
       'docs/reference/disks.md#data-outside-the-disks',
     ],
     'outside-control': [

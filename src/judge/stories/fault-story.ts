@@ -117,7 +117,7 @@ function faultName(
   const effects = effectsIn(completion.value);
   const targets: string[] = nodes.filter((node) => Object.hasOwn(effects, node));
   if (targets.length === 0)
-    return `${faultInWords(fault, nodes)}${fault.leader === undefined ? '' : ` (${fault.leader} led at its start)`}`;
+    return `${faultInWords(fault, nodes)}${fault.leader === undefined ? '' : ` (${fault.leader} was leader when it began)`}`;
   const node = involved.findLast((each) => targets.includes(each)) ?? targets[0]!;
   const effect = effectText(effects[node]);
   const { point, crash } = fault.source.evidence;

@@ -16,7 +16,7 @@ test.each([
   ['Client 7 asked n3, which acted as the leader.', 2, true],
   ['Client 7 asked n3, which acted as the leader.', 1, false],
   ['Client 7 asked n3.', 2, false],
-  ['Faults until then: partition n1 | n2 n3 (n1 led at its start).', 2, false],
+  ['Faults until then: partition n1 | n2 n3 (n1 was leader when it began).', 2, false],
 ])('under "%s", %i leaders are drawn: %s', (sentence, leaderships, isDrawn) => {
   const finding = { kind: 'safety', summary: 'stale', story: [sentence] } as const;
   expect(leadersMatter(finding, leaderships)).toBe(isDrawn);

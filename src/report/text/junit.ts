@@ -180,7 +180,7 @@ const withViolationsOf = (step: string, check: CheckResult): CheckResult => ({
   ),
 });
 
-/** An invariant that judged nothing does not fail, so only this shows that it has not held. */
+/** An invariant that had no data does not fail, so only this shows that it has not held. */
 function invariantOutput(check: CheckResult): string {
   const { outcome, detail } = judgedInvariant(check);
   return `${outcome}: ${detail}`;

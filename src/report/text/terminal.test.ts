@@ -35,10 +35,10 @@ describe('the last lines of a run', () => {
       '  note       n1 led on',
     ]);
     expect(closingText(judgedRun({ checks }), plain).slice(1)).toEqual([
-      '  6 checks passed, 1 judged nothing · seed 42 · report results/run/report.html',
+      '  6 checks passed, 1 had no data · seed 42 · report results/run/report.html',
     ]);
     expect(closing(judgedRun({ checks: [...checks, { ...check!, judged: 0 }] }))).toContain(
-      '6 checks passed, 2 judged nothing',
+      '6 checks passed, 2 had no data',
     );
     expect(closing(judgedRun({ findings: [note] }))).toContain('n1 led on');
   });

@@ -296,7 +296,7 @@ export function totalsOf({ verdict, checks, counts, seed }: VerdictFile): string
   const idle = checks.length - count;
   // The headline of a valid run has the other figures.
   if (verdict === 'valid')
-    return `${quantity(count, 'check')} passed${idle > 0 ? `, ${idle} judged nothing` : ''} · seed ${seed}`;
+    return `${quantity(count, 'check')} passed${idle > 0 ? `, ${idle} had no data` : ''} · seed ${seed}`;
   return [
     ...(verdict === 'error' ? [] : [`${count} of ${quantity(checks.length, 'check')} ${outcome}`]),
     quantity(counts.operations, 'operation'),

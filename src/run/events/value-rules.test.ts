@@ -78,7 +78,7 @@ describe('never decreases', () => {
     ]);
   });
 
-  test('a rule that judged nothing names the nearest line', async () => {
+  test('a rule that had no data names the nearest line', async () => {
     using nodes = nodesWith(rule);
     await nodes.log('n2', 'a slot is free', 'slot=a promised=10', 'started');
     expect(await nodes.result()).toMatchObject({

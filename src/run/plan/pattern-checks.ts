@@ -59,7 +59,7 @@ export function patternWorkloadsOf(
 export const checksNothing = ({ options }: CheckerSpec): boolean =>
   options?.['checksNothing'] === true;
 
-/** A run must not pass because its only checks are rules that judged nothing. */
+/** A run must not pass because its only checks are rules that had no data. */
 export function plannedRulesOf(system: System, ofWorkload: readonly CheckerSpec[]): PlannedRule[] {
   const required = ofWorkload.some(checksNothing) ? ({ isRequired: true } as const) : {};
   return userRulesOf(system).map((rule) => Object.assign(rule, required));

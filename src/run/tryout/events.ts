@@ -41,7 +41,7 @@ export function checkEvents(
     ...eventRules.flatMap((rule) => unmatchedNotes(rule, trace)).map(({ summary }) => summary),
     ...problems.map(({ summary }) => summary),
     ...idlePatterns(declared, judging).map(
-      (name) => `nothing judged the pattern ${name}; a run in which that stays so is unknown`,
+      (name) => `no data for the pattern ${name}; a run in which that stays so is unknown`,
     ),
   ];
   return {
@@ -71,7 +71,7 @@ function invariantsBySupport(
     if (outcome instanceof Error) throw outcome;
     // A tryout has no takeover, so the events of a holder are enough.
     if (outcome.kind === 'vacuous' && !outcome.lacked?.includes(liveTakeover))
-      idle.push(`judged nothing: ${name} ${outcome.summary}`);
+      idle.push(`no data: ${name} ${outcome.summary}`);
     else judging.push(name);
   }
   return { judging, idle };

@@ -27,7 +27,7 @@ export function decidingChecks(
   const isWorkloadJudged = checks.some(
     (check) => !generalCheckers.has(check.checker) && !isVacuous(check),
   );
-  // The check of the declared patterns speaks for their invariants that judged nothing.
+  // The check of the declared patterns speaks for their invariants that had no data.
   return checks.filter(
     ({ notApplicable, pattern }) => !notApplicable || (!isWorkloadJudged && pattern === undefined),
   );

@@ -27,7 +27,7 @@ test('one invariant that held is enough for a pattern, if it held in the declari
   expect(check('high-water-mark', [idle, { ...held, idleRoles: ['db'] }])).toMatchObject({
     verdict: unknown('vacuous'),
     summary:
-      'nothing judged the pattern high-water-mark of db: committed-entries-agree needs the event entry-applied',
+      'no data for the pattern high-water-mark of db: committed-entries-agree needs the event entry-applied',
   });
 });
 

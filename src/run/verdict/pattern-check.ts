@@ -1,6 +1,6 @@
 /**
  * Decides whether each pattern that a user's system declares was judged at all. An invariant that
- * judged nothing is only listed, but a whole pattern without a judgement makes the run unknown.
+ * had no data is only listed, but a whole pattern without a judgement makes the run unknown.
  */
 import { etcd } from '../../../nodes/etcd/system.ts';
 import { patternNamed } from '../../../nodes/patterns/registry.ts';
@@ -104,7 +104,7 @@ function declaredPatterns(
 }
 
 const unjudgedText = ({ label, advice }: DeclaredPattern): string =>
-  `nothing judged the pattern ${label}: ${advice}`;
+  `no data for the pattern ${label}: ${advice}`;
 
 const hasJudged = ({ verdict, judged }: CheckResult): boolean =>
   verdict.verdict !== 'unknown' && judged !== 0;
@@ -170,7 +170,7 @@ function unobservableNotes(pattern: string): Finding[] {
     .map(({ name }) => ({
       type: 'invariant-not-judged',
       kind: 'note',
-      summary: `${name} judged nothing: it needs exact times, which no log or status has`,
+      summary: `${name} had no data: it needs exact times, which no log or status has`,
       entries: [],
     }));
 }

@@ -83,7 +83,7 @@ describe('a step that the user has', () => {
     expect((await judged(...ran)).verdict).toBe(expected);
   });
 
-  test('named in vain is in the headline, with the remedy', async () => {
+  test('that is named but cannot run is in the headline, with the remedy', async () => {
     const verdict = await judgedUnder(
       naming('kill:db,a,b'),
       omitting(omitted('impossible', 'a', 'b')),

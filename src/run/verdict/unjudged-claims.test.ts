@@ -34,14 +34,12 @@ const idle: CheckResult = {
 const plan: Plan = { ...simPlan(), mustJudge: { rules: ['tickets'], patterns: [] } };
 const swept = (under: Plan, ...results: CheckResult[]) => judgedUnder(under, [{}, {}, {}], results);
 
-describe('a rule that judged nothing', () => {
+describe('a rule that had no data', () => {
   test('makes a whole sweep unknown, and names the nearest line', async () => {
     const verdict = await swept(plan, idle);
     expect(verdict).toMatchObject({
       verdict: 'unknown',
-      summary: expect.stringContaining(
-        'nothing judged the rule tickets: it needs the event issued',
-      ),
+      summary: expect.stringContaining('no data for the rule tickets: it needs the event issued'),
     });
     expect(verdict.findings.find(({ type }) => type === 'step-remedy')!.summary).toContain(nearest);
     expect((await swept(plan, held)).verdict).toBe('valid');

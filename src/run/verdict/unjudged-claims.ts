@@ -21,7 +21,7 @@ export function whyClaimUnjudged(plan: Plan, checks: readonly CheckResult[]): Ga
   if (pattern === undefined) return undefined;
   return [
     'vacuous',
-    `nothing judged the pattern ${pattern.pattern}: ${pattern.unjudged}`,
+    `no data for the pattern ${pattern.pattern}: ${pattern.unjudged}`,
     'supply what it needs, or remove the pattern',
   ];
 }
@@ -29,7 +29,7 @@ export function whyClaimUnjudged(plan: Plan, checks: readonly CheckResult[]): Ga
 function gapOfRule(rule: CheckResult, others: readonly CheckResult[]): Gap {
   const names = [rule, ...others].map(({ checker }) => checker).join(', nor ');
   const subject = others.length === 0 ? 'it' : rule.checker;
-  const description = `nothing judged the rule ${names}: ${subject} ${rule.summary}`;
+  const description = `no data for the rule ${names}: ${subject} ${rule.summary}`;
   const nearest = rule.findings.map(({ details }) => fields(details)['nearest']).find(Boolean);
   if (typeof nearest === 'string')
     return [

@@ -16,7 +16,7 @@ export class HookJobs {
   readonly #context: ExploreContext;
   readonly #timers: readonly ServiceTimer[];
   readonly #schema: DatabaseSchema;
-  /** The timers that were awaited in vain, each with the tables that the hooks had written. */
+  /** The timers whose wait timed out, each with the tables that the hooks had written. */
   readonly #vainWaits = new Set<string>();
 
   constructor(context: ExploreContext, timers: readonly ServiceTimer[], schema: DatabaseSchema) {

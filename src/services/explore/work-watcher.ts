@@ -36,7 +36,7 @@ const pollMs = 25;
 const retryInMemoryMs = 3000;
 /** How long a job may be overdue in an undisturbed execution, as after its worker's restart. */
 const overdueMs = 8000;
-/** After this many waits in vain, the service's leases are taken to be longer than the bound. */
+/** After this many timeouts, the service's leases are taken to be longer than the bound. */
 const vainWaitsMax = 2;
 /** Long enough for a cron job that runs each minute. */
 export const repairWatchMs = 65_000;

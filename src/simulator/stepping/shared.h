@@ -89,7 +89,7 @@ static inline void wake_process(int process) {
 
 enum { ALL_PROCESSES = 0 };
 
-/* A task that is woken in vain finds no event, and parks again. */
+/* A task that is woken spuriously finds no event, and parks again. */
 static inline void wake_pollers(int process) {
   FOR_EACH_TASK(task) {
     if (task->is_polling && (process == ALL_PROCESSES || task->process == process))

@@ -1,4 +1,4 @@
-/** The `until` of a script. A wait in vain throws `Unreached`, with how far it got. */
+/** The `until` of a script. A timeout throws `Unreached`, with how far it got. */
 import { counted } from '../../../checkers/claims/shown.ts';
 import { usageError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
@@ -114,7 +114,7 @@ async function awaitCount(
   if (options.optional) return;
   const location = nodes.length < all.length ? ` at ${nodes.join(', ') || 'no node'}` : '';
   throw new Unreached(
-    `waited ${secondsMaxIn(controls, options)} s for ${counted(count, noun)}${location}, and saw ${countAt(nodes)}`,
+    `timed out after ${secondsMaxIn(controls, options)} s waiting for ${counted(count, noun)}${location}, and saw ${countAt(nodes)}`,
   );
 }
 

@@ -110,7 +110,7 @@ async function cutRoles(
     if (leader === undefined) return controls.miss('no node was the leader when the step began');
     return cutDuring([leader], () => outlastElection(controls, role, leader));
   }
-  // The presumed leader goes first, because only one wait in vain gets the whole patience.
+  // The presumed leader goes first, because only the first wait that times out lasts in full.
   for (const node of order.toReversed()) {
     await cutDuring([node], () => holdForOutage(node));
     if (!(await controls.load.requireWrites(5))) return;

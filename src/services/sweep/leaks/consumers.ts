@@ -94,9 +94,9 @@ export async function watchConsumers(context: WatchContext): Promise<() => Promi
   };
 }
 
-/** Observes the idle system, and returns the consumers that keep listening or polling in vain. */
+/** Observes the idle system, and returns the consumers that still listen or poll. */
 async function calmConsumers(context: WatchContext): Promise<LinkConsumer[]> {
-  // By consumer id, `firstMs` is when it first polled in vain or listened, and `lastMs` when it was
+  // By consumer id, `firstMs` is when it first polled empty or listened, and `lastMs` when it was
   // last active. It is `found` once that has gone on for `spanMsMin`.
   const firstMs = new Map<string, number>();
   const found = new Map<string, LinkConsumer>();

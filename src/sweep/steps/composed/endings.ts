@@ -40,7 +40,7 @@ export const victimLeads = defineEnding({
 export const quietRestart = defineEnding({
   name: 'quiet-restart',
   description:
-    'The clients stay quiet, so that no later snapshot mends the disk, and the victim restarts on it',
+    'The clients stay quiet, so that no later snapshot repairs the disk, and the victim restarts on it',
   needs: { faults: ['kill'] },
   async finish({ cluster, until, load }, { victim }) {
     load.hold();

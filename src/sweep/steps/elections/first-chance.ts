@@ -74,7 +74,7 @@ async function offerElection(
   await stage.connect([others]);
   const next = await stage.commit(others, 2, leader);
   const chance = asked
-    ? `stood first, in generation ${asked.generation}`
+    ? `was the first candidate, in generation ${asked.generation}`
     : `reached ${groupText(voters)} before ${leader.node} was cut off`;
   return `${chance}; ${next.node} was elected`;
 }

@@ -55,7 +55,7 @@ export const voterRestart = electionScenario({
     // A voter with an entry of the new generation refuses the old leader in any case.
     if (!election.wasInTime && voters.includes(next.node))
       throw new Unreached(`${leader.node} may have reached ${groupText(voters)} before the kill`);
-    return `${leader.node} won generation ${leader.generation}; ${groupText(voters)} restarted after voting, and ${second.node} stood in the same generation`;
+    return `${leader.node} won generation ${leader.generation}; ${groupText(voters)} restarted after voting, and ${second.node} was a candidate in the same generation`;
   },
 });
 

@@ -32,7 +32,7 @@ export class PointQueue {
   readonly #outcomes = new Map<string, PointOutcome>();
   readonly #spentByKind = new Map<string, number>();
   readonly #stepsByCall = new Map<string, number>();
-  /** Calls that the nodes did not reach, so that their other steps would wait in vain too. */
+  /** Calls that the nodes did not reach, so that their other steps would time out too. */
   readonly #unreached = new Set<string>();
   /** The steps that have broken a cluster. */
   readonly #failures: PointFault[] = [];

@@ -65,7 +65,7 @@ export class TriedStates {
 
   /**
    * Undefined if no disk has sampled the point. `attempted` has a name for each crash that the step
-   * has made, or has waited for in vain.
+   * has made, or has timed out waiting for.
    */
   optionsAt(step: PointFault, attempted: readonly string[] = []): StateOptions | undefined {
     const point = crashPointName(step.point);

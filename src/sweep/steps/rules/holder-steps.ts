@@ -232,7 +232,7 @@ const stopServices = defineHolderSteps(
             const seen = await outlastHolder(context, old, seconds);
             const after = seen ?? `no other node took over from ${old.node}`;
             controls.observe(
-              `${partner.name} stood still for ${seconds.toFixed(1)} s; then ${after}`,
+              `${partner.name} was paused for ${seconds.toFixed(1)} s; then ${after}`,
             );
           },
         }),

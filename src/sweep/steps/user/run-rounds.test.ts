@@ -51,17 +51,19 @@ test('links are healed before dead nodes start', async () => {
   expect(faults.slice(2)).toEqual(['stop partition', 'stop kill']);
 });
 
-test('a wait in vain ends the round, and further rounds soon', async () => {
+test('a timeout ends the round, and further rounds soon', async () => {
   const { faults, missed } = await play(async ({ cluster, until }) => {
     await cluster.pause('n2');
     await until.writes(1, { at: 'n2', secondsMax: 0.5 });
     await cluster.kill('n3');
   }, 10);
-  expect(missed).toMatch(/: waited 0.5 s for 1 acknowledged write at n2, and saw 0$/);
+  expect(missed).toMatch(
+    /: timed out after 0.5 s waiting for 1 acknowledged write at n2, and saw 0$/,
+  );
   expect(faults).toEqual([1, 2, 3].flatMap(() => ['start pause', 'stop pause']));
 });
 
-test('a script cannot pass by ignoring a wait in vain', async () => {
+test('a script cannot pass by ignoring a timeout', async () => {
   const { missed } = await play(({ until }) =>
     until.condition('never', () => false, { secondsMax: 0.1 }).catch(() => {}),
   );

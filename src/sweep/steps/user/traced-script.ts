@@ -1,5 +1,5 @@
 /**
- * Runs a user's script once, and knows the line of each of its calls. So a wait in vain, a fault
+ * Runs a user's script once, and knows the line of each of its calls. So a timeout, a fault
  * that missed and an error all name their line, and a forgotten `await` is noticed.
  */
 import { userCallSiteIn } from '../../../config/user-call-site.ts';

@@ -35,7 +35,7 @@ export function observedRows(facts: ObservedFacts): InitRow[] {
     ...setUp.unfinished.map((run) => [
       'excluded',
       titleOf(run),
-      'it called the servers, and never ended; if it waits for an answer, pipe that into the script',
+      'it called the servers, and never ended; if it waits for input, pipe that into the script',
     ]),
     withoutData.length > 0 && [
       'warning',
