@@ -23,6 +23,7 @@
  * once in the life of a process, which may be during its start.
  */
 import { stripVTControlCharacters } from 'node:util';
+import { nemesesWith } from '../src/core/faults/nemesis-traits.ts';
 import { usageError } from '../src/core/errors.ts';
 import {
   type Entry,
@@ -101,7 +102,7 @@ export function logPatternsFrom(options: RawCheckerOptions): NamedChecker {
 }
 
 const badDisks: ReadonlySet<ProcessId> = new Set(
-  ['disk-error', 'disk-full', 'disk-damage'].map(nemesisProcess),
+  nemesesWith(({ excusesPanics }) => excusesPanics === 'bad-disk').map(nemesisProcess),
 );
 
 const nodesWithBadDisks = (marks: readonly Entry[]): ReadonlySet<unknown> =>

@@ -8,6 +8,7 @@
  * are long enough.
  */
 import { fields } from '../../src/core/data/fields.ts';
+import { nemesisTraitsOf } from '../../src/core/faults/nemesis-traits.ts';
 import { notTested } from '../../src/core/findings/effect-notes.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
@@ -37,17 +38,6 @@ export const stormMarginSeconds = 2;
 const periodNsMin = { before: 2 * nsPerSecond, after: 10 * nsPerSecond };
 /** A restart may take this many times as long as the set-up before the bound counts. */
 const restartFactor = 3;
-/** These faults restart no node. */
-const withoutRestart = new Set([
-  'pause',
-  'partition',
-  'slow-link',
-  'narrow-link',
-  'flaky-link',
-  'lost-reply',
-  'error-reply',
-  'slow-disk',
-]);
 const entriesMax = 50;
 
 export function retryStormsIn(marks: readonly Entry[], history: HistoryEntries): Finding[] {
@@ -137,7 +127,7 @@ function calmPeriods(faults: readonly FaultImpact[], load: Entry, heal: Entry): 
     endAt(fault.fromNs);
     fromIndex = fault.index;
     fromNs = Math.max(fromNs, fault.toNs);
-    followsRestart ||= !withoutRestart.has(fault.source?.family ?? 'exit');
+    followsRestart ||= !nemesisTraitsOf(fault.source?.family ?? 'exit').restartsNoNode;
   }
   endAt(heal.timeNs);
   return periods;

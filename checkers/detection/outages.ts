@@ -5,6 +5,7 @@
  * Both are conservative: a node counts as dead only from the proof of its end to the start of the
  * next healing, and as possibly silent from before a fault until its healing is proved.
  */
+import { nemesisTraitsOf } from '../../src/core/faults/nemesis-traits.ts';
 import { faultTimeline } from '../../src/core/faults/timeline.ts';
 import { type Entry, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
 import { nodeExited } from '../exit-marks.ts';
@@ -21,9 +22,6 @@ export interface Outages {
   readonly silent: readonly NodeOutage[];
 }
 
-/** Faults that do not excuse a missing heartbeat. */
-const harmless = new Set(['clock', 'slow-disk']);
-
 /** `marks` are the entries of nemeses and phases, in order. */
 export function outagesIn(marks: readonly Entry[]): Outages {
   const dead: NodeOutage[] = [];
@@ -35,7 +33,7 @@ export function outagesIn(marks: readonly Entry[]): Outages {
     if (f === nodeExited) silent.push({ fromNs: 0, toNs: Number.POSITIVE_INFINITY });
   }
   for (const { family, evidence, start, healedNs } of faultTimeline(marks)) {
-    if (harmless.has(family)) continue;
+    if (nemesisTraitsOf(family).keepsHeartbeats) continue;
     const { invoke, completion } = start;
     const period = { fromNs: invoke.timeNs, toNs: healedNs };
     // The state of each node that the fault hit. Without it, any node may have been silent.

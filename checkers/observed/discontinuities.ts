@@ -1,16 +1,16 @@
 /** Finds the faults of a run after which a correct node may have forgotten something. */
 import { evidenceOf } from '../../src/core/faults/evidence.ts';
+import { type NemesisTraits, nemesisTraitsOf } from '../../src/core/faults/nemesis-traits.ts';
 import { type Fault, faultTimeline } from '../../src/core/faults/timeline.ts';
 import { marksIn } from '../../src/core/history/entry-columns.ts';
 import { type Entry, type History, isNemesis } from '../../src/core/history/entry.ts';
 
 export interface Discontinuity {
   /**
-   * `damage`: a node that starts meanwhile may have lost data. `write-errors`: writes may fail.
-   * `leaving`: a node may reset itself as it leaves the cluster. `opaque`: a user's code may have
-   * restarted or emptied any node without dsp's knowledge. `reset`: the user declares that it does.
+   * `opaque`: a user's code may have restarted or emptied any node without dsp's knowledge.
+   * `reset`: the user declares that it does.
    */
-  readonly kind: 'damage' | 'write-errors' | 'leaving' | 'opaque' | 'reset';
+  readonly kind: NonNullable<NemesisTraits['discontinuity']> | 'opaque' | 'reset';
   readonly family: string;
   /** For a declared change of members, the node that it removes or adds. */
   readonly member?: string | undefined;
@@ -20,15 +20,6 @@ export interface Discontinuity {
 }
 
 const memberChange = 'member-change';
-
-const kindsByFamily = new Map<string, Discontinuity['kind']>([
-  ['disk-damage', 'damage'],
-  ['disk-error', 'write-errors'],
-  ['disk-full', 'write-errors'],
-  ['failed-call', 'write-errors'],
-  ['failpoint', 'write-errors'],
-  ['membership', 'leaving'],
-]);
 
 export function discontinuitiesIn(history: History): readonly Discontinuity[] {
   const { originNs } = history.header;
@@ -54,5 +45,5 @@ function kindOf({
 }: Pick<Fault, 'family' | 'evidence'>): Discontinuity['kind'] | undefined {
   if (evidence.keepsState !== undefined) return evidence.keepsState ? undefined : 'reset';
   if (family === memberChange) return 'leaving';
-  return evidence.custom === true ? 'opaque' : kindsByFamily.get(family);
+  return evidence.custom === true ? 'opaque' : nemesisTraitsOf(family).discontinuity;
 }

@@ -3,21 +3,8 @@ import { fields } from '../data/fields.ts';
 import { marksBeforeAudit, type StepSpan } from '../history/sweep-spans.ts';
 import type { SweepStep } from '../model/sweep.ts';
 import { allKept } from './crash-state.ts';
+import { faultFamilies, nemesisTraitsOf } from './nemesis-traits.ts';
 import { faultTimeline, type Fault } from './timeline.ts';
-
-/** The most specific first: a failed call is followed by a power loss, and not the reverse. */
-const nemesesByFamily: Readonly<Record<string, readonly string[]>> = {
-  'failed-read': [],
-  'failed-write': ['failed-call', 'disk-error', 'disk-full'],
-  'damaged-disk': ['disk-damage'],
-  'hung-disk': ['hung-call'],
-  'power-loss': ['power-loss'],
-  kill: ['kill', 'vanish', 'succession', 'crash-point'],
-  restart: ['restart'],
-  partition: ['partition'],
-  pause: ['pause'],
-  'bad-link': ['slow-link', 'flaky-link', 'narrow-link', 'lost-reply', 'late-message'],
-};
 
 const failedReads = new Set(['fail-stat', 'fail-open', 'fail-read']);
 
@@ -31,7 +18,7 @@ export function faultFamiliesIn(span: StepSpan): string[] {
   const seen = new Set(faults.map(familyOfFault));
   if (faults.some(keepsAll)) seen.add('kill');
   if (span.fault === 'empty-disk') seen.add('damaged-disk');
-  return [...new Set([...Object.keys(nemesesByFamily).filter((each) => seen.has(each)), ...seen])];
+  return [...new Set([...faultFamilies.filter((each) => seen.has(each)), ...seen])];
 }
 
 /** A crash image that loses nothing shows the bugs of a kill at its point. */
@@ -42,7 +29,5 @@ export function familyOfFault({ family, start }: Fault): string {
   const { at, crash } = fields(start.invoke.value);
   if (family === 'failed-call' && /^(stat|open|read):/.test(String(at))) return 'failed-read';
   if (family === 'crash-point' && crash !== 'kill') return 'power-loss';
-  return (
-    Object.keys(nemesesByFamily).find((each) => nemesesByFamily[each]!.includes(family)) ?? family
-  );
+  return nemesisTraitsOf(family).exposes ?? family;
 }

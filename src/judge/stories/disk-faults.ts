@@ -2,36 +2,24 @@
 import { fields } from '../../core/data/fields.ts';
 import { present } from '../../core/data/present.ts';
 import { effectsIn, effectText } from '../../core/faults/fault-effect.ts';
+import { nemesisTraitsOf } from '../../core/faults/nemesis-traits.ts';
 import { type Fault, faultTimeline } from '../../core/faults/timeline.ts';
 import type { AffectedDisk, ChangedRange, DiskFault } from '../../core/findings/disk-evidence.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import { spanAt, stepSpans } from '../../core/history/sweep-spans.ts';
-
-const diskFamilies = new Set([
-  'power-loss',
-  'crash-point',
-  'failed-call',
-  'hung-call',
-  'disk-damage',
-  'disk-error',
-  'disk-full',
-]);
-
-/** These leave a disk as it is, but a node may lose what it had not written. */
-export const endingFamilies = new Set(['kill', 'restart', 'upgrade']);
 
 /** In the order of their completions. Empty unless the run has disk faults or sweeps a cluster. */
 export function diskFaultsIn(marks: readonly Entry[]): DiskFault[] {
   const spans = stepSpans(marks);
   const faults = faultTimeline(marks).filter(
     ({ family, outcome, start }) =>
-      (diskFamilies.has(family) || endingFamilies.has(family)) &&
+      nemesisTraitsOf(family).disk !== undefined &&
       outcome !== 'skipped' &&
       start.completion !== undefined,
   );
   const isAboutDisks =
     spans.some(({ group }) => group !== undefined) ||
-    faults.some(({ family }) => diskFamilies.has(family));
+    faults.some(({ family }) => nemesisTraitsOf(family).disk !== 'kept');
   if (!isAboutDisks) return [];
   return faults
     .map((fault) => diskFaultOf(fault, spanAt(spans, fault.start.invoke.index)?.id))
@@ -53,7 +41,7 @@ function diskFaultOf(
   const nodes = (hit.length > 0 ? hit : Object.keys(after)).map((node) =>
     Object.assign(affectedDisk(node, after[node] === 'dead', effects[node]), ofKill),
   );
-  const isLasting = /^(failed-call|hung-call|disk-error|disk-full)$/.test(family);
+  const isLasting = nemesisTraitsOf(family).disk === 'failing';
   return {
     entry: start.invoke.index,
     fromNs: start.invoke.timeNs,

@@ -9,6 +9,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { isRead, operationKindOf } from '../../../checkers/availability/kinds.ts';
 import { nodeExited } from '../../../checkers/exit-marks.ts';
 import { fields } from '../../core/data/fields.ts';
+import { nemesisTraitsOf } from '../../core/faults/nemesis-traits.ts';
 import { stepSpans } from '../../core/history/sweep-spans.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { crashKinds } from '../../core/faults/crash-point.ts';
@@ -18,7 +19,6 @@ import { spanOfFinding } from '../../core/findings/finding-span.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { eachEntry, marksIn } from '../../core/history/entry-columns.ts';
 import type { History, ProcessId } from '../../core/history/entry.ts';
-import { endingFamilies } from './disk-faults.ts';
 import type { CompletedCall, Occurrence } from './occurrence.ts';
 
 const faultsMax = 3;
@@ -132,6 +132,6 @@ function ranked(faults: readonly DiskFault[], step: string | undefined): DiskFau
 }
 
 const keptEverything = ({ fault, nodes }: DiskFault): boolean =>
-  endingFamilies.has(fault) ||
+  nemesisTraitsOf(fault).disk === 'kept' ||
   fault === 'hung-call' ||
   nodes.every(({ state }) => state === allKept);

@@ -3,6 +3,7 @@ import { fields } from '../../core/data/fields.ts';
 import { evidenceOf } from '../../core/faults/evidence.ts';
 import { groupsAmong, namesIn, sidesOf } from '../../core/faults/fault-aim.ts';
 import { effectText } from '../../core/faults/fault-effect.ts';
+import { nemesisTraitsOf } from '../../core/faults/nemesis-traits.ts';
 import type { Fault } from '../../core/faults/timeline.ts';
 import { briefTime } from './model.ts';
 import { effectsOfFault } from './suspect-faults.ts';
@@ -25,7 +26,7 @@ function actionOf(fault: Fault): string {
   if (family === 'partition') return partitionWords(fault);
   if (family === 'succession') return successionWords(fault);
   if (nodes === '') return otherWords(fault);
-  if (/^(kill|power-loss|crash-point)$/.test(family)) return crashWords(fault, nodes);
+  if (nemesisTraitsOf(family).isCrash) return crashWords(fault, nodes);
   if (family === 'pause') return `SIGSTOP freezes ${nodes}`;
   if (family === 'restart') return `Graceful shutdown and restart of ${nodes}`;
   if (family === 'upgrade') return `Upgrade of ${nodes} to the next version`;
@@ -50,18 +51,8 @@ const phases = new Map<unknown, string>([
   ['stop', ' during a shutdown'],
 ]);
 
-const familyNames = new Map([
-  ['clock', 'Clock skew'],
-  ['failed-call', 'I/O error'],
-  ['hung-call', 'Stalled I/O'],
-  ['flaky-link', 'Connections break'],
-  ['lost-reply', 'Requests arrive, but replies are lost'],
-  ['unresolved-name', 'DNS failure'],
-  ['member-change', 'Change of members'],
-]);
-
 const nameOf = (family: string): string =>
-  familyNames.get(family) ??
+  nemesisTraitsOf(family).title ??
   family.replaceAll('-', ' ').replace(/^./, (letter) => letter.toUpperCase());
 
 /** `n2 (leader), n1`, or `n1, n3 (followers)`. Roles are those that the nodes named just before. */

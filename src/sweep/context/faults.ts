@@ -1,6 +1,7 @@
 /** Starts and ends the faults of one script. */
 import { memberChangeFamily } from '../../../nemeses/member-change/nemesis.ts';
 import { fields } from '../../core/data/fields.ts';
+import { nemesesWith } from '../../core/faults/nemesis-traits.ts';
 import { usageError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
@@ -12,7 +13,7 @@ import { targetsNamed } from './arguments.ts';
 import { backgroundOf } from './background.ts';
 
 /** Healing these starts nodes, which may need their links and their peers to become ready. */
-const healedLast = new Set(['kill', 'power-loss', 'crash-point']);
+const healedLast = new Set(nemesesWith(({ isCrash }) => isCrash === true));
 
 export class ScriptFaults {
   readonly #controls: StepControls;

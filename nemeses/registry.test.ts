@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { nemesesWith, nemesisTraitsOf } from '../src/core/faults/nemesis-traits.ts';
+import { memberChangeFamily } from './member-change/nemesis.ts';
+import { nemeses } from './registry.ts';
+
+test('every nemesis with traits exists', () => {
+  const existing = [...Object.keys(nemeses), memberChangeFamily];
+  expect(nemesesWith(() => true).filter((name) => !existing.includes(name))).toEqual([]);
+});
+
+test.each(['compact', 'constructor'])('the unknown nemesis %s has no traits', (name) => {
+  expect(nemesisTraitsOf(name)).toEqual({});
+});
