@@ -4,8 +4,8 @@ import { memberChangeFamily } from './member-change/nemesis.ts';
 import { nemeses } from './registry.ts';
 
 test('every nemesis with traits exists', () => {
-  const existing = [...Object.keys(nemeses), memberChangeFamily];
-  expect(nemesesWith(() => true).filter((name) => !existing.includes(name))).toEqual([]);
+  const existing = new Set([...Object.keys(nemeses), memberChangeFamily]);
+  expect(nemesesWith(() => true).filter((name) => !existing.has(name))).toEqual([]);
 });
 
 test.each(['compact', 'constructor'])('the unknown nemesis %s has no traits', (name) => {
