@@ -111,11 +111,13 @@ describe.runIf(hasNetworks && hasProgram('strace', 'strace'))('dsp init with a s
     expect(text).not.toContain('compile-cache');
     // The draft has the command that the daemon executed, which stays in the foreground.
     const detaching = text.replaceAll(/(?<=command: .*)',$/gm, " --daemon',");
-    project.write(config, detaching.replace('folder:', 'daemon: true, folder:'));
-    const steps = 'pause:node:leader,clock-ahead:node:all,kill:node:all,power-loss:node:all';
+    const fields = "daemon: true, status: async () => ({ leader: 'n1' })";
+    const role = /localCluster\([^]*?\)(?=,\n +'set-up')/;
+    project.write(config, detaching.replace(role, `{ ...$&, ${fields} }`));
+    const steps = 'pause:node:follower,clock-ahead:node:leader,kill:node:all,power-loss:node:all';
     const { exitCode, all } = await dsp(folder, ['sweep', '--no-shrink', '--only', steps]);
     expect(exitCode, all).toBe(status);
-    expect(all).toMatch(status === 0 ? /^valid: /m : /power-loss:all, lost write/);
+    expect(all).toMatch(status === 0 ? /^valid: /m : /in step power-loss:node:all, /);
     expect(await isRunning(`${process.execPath} ${folder}/server.mjs run/1/settings.json`)).toBe(
       false,
     );
