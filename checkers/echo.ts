@@ -14,7 +14,7 @@ export const echo: Claim = {
   held: ({ echoes = 0 }) => `${counted(echoes, 'response')}, each with the value of its request`,
   violated: {
     'wrong-echo': (count, { echoes = 0 }) =>
-      `${share(count, echoes, 'response')} had another value`,
+      `${share(count, echoes, 'response')} had a different value`,
   },
 };
 

@@ -150,7 +150,7 @@ const noLogs: CheckResult = {
 
 const neverLoaded: CheckResult = {
   ...noLogs,
-  summary: 'the load never began, and logs are judged only from then on',
+  summary: 'the load never began, and logs are checked only from then on',
 };
 
 /** What the history shows about the nodes, as far as it excuses lines of their logs. */

@@ -38,7 +38,7 @@ export const members: NamedChecker = {
       );
     const results = finalResultsIn(entries).flatMap((each) => each.results);
     if (results.length === 0)
-      return resultOf(unknown('vacuous'), 'no node was asked for its members at the end');
+      return resultOf(unknown('vacuous'), 'the members were not listed at the end');
     const all = nodes.length > 0 ? nodes : results.map(({ node }) => node);
     const roles = rolesIn(entries, all);
     const findings = results.flatMap((result) =>

@@ -31,7 +31,7 @@ const staleReadAt = (node: string): Finding =>
 const outageAt = (nodes: string): Finding =>
   finding(
     'not-recovered',
-    `4 of 12 clients could not work again within 20 s after healing: not-connected at ${nodes} (clients 19, 22, 49, 64)`,
+    `4 of 12 clients did not recover within 20 s after healing: not-connected at ${nodes} (clients 19, 22, 49, 64)`,
   );
 
 /** `logs` are those of the first cluster. */

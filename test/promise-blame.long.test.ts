@@ -195,7 +195,7 @@ describe('what earns "held"', () => {
   test('a bound of a calm cluster that no check has judged is not held', async () => {
     const promises = { calm: { agreeWithinSeconds: 1 } };
     expect(await sweep('pause:all', { promises, workload: 'siblings', nodes: 1 })).toMatchObject({
-      calm: expect.stringMatching(/^not-tested, not every bound was judged/),
+      calm: expect.stringMatching(/^not-tested, not every bound was checked/),
     });
   });
 

@@ -19,7 +19,8 @@ import {
 
 export const append = {
   name: 'append',
-  description: 'transactions that append to lists and read them, judged for an isolation level',
+  description:
+    'transactions that append to lists and read them, checked against an isolation level',
   // The shared option `consistency`, client and final reads of transactional workloads.
   ...transactional,
   // Clients keep no state between operations, so their sessions may be replaced at any time.

@@ -51,7 +51,7 @@ export const causal = {
   description: 'registers whose writes have timestamps: each higher than those of all its causes',
   options: {
     'stale-ms-max':
-      'how old reads may be (default 0, or what the system promises), or unlimited; above 0 only timestamps are judged',
+      'how old reads may be (default 0, or what the system promises), or unlimited; above 0 only timestamps are checked',
   },
   calls,
 

@@ -42,7 +42,7 @@ const calls: CallTable<CounterCalls> = {
   },
   'read-counter': {
     takes: 'counter',
-    description: 'reads the count; 0 where there is none yet',
+    description: 'reads the count; 0 if there is none yet',
     readOnly: true,
     returns: returns.number,
   },

@@ -28,7 +28,7 @@ const calls: CallTable<DeliveryCalls> = {
   enqueue: queue.calls.enqueue,
   receive: {
     takes: 'queue',
-    description: 'gets an element without removing it; null where none is ready',
+    description: 'gets an element without removing it; null if none is ready',
     returns: returns.numberOrNull,
   },
   acknowledge: {

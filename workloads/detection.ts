@@ -36,14 +36,13 @@ const waitSecondsMax = 50;
 
 export const detection = {
   name: 'detection',
-  description: 'nodes asked which others they suspect: every dead node in time, and no live one',
+  description: 'failure detection: every dead node is suspected in time, and no live one',
   options: {
     'suspect-within-ms':
       'how soon all others must suspect a dead node, and trust a live one again (default 2000, or what the system promises)',
     'suspect-after-ms':
       'the shortest silence after which a node suspects another (default unknown, or what the system promises); a simulated network that causes longer ones makes wrong suspicions legal',
-    'alive-every-ms':
-      'how often a node tells the others that it is alive (default 0, or what the system promises)',
+    'alive-every-ms': 'the interval between heartbeats (default 0, or what the system promises)',
   },
   calls,
 

@@ -49,7 +49,8 @@ export const external = {
   name: 'external',
   description: 'transactions on registers, each with a time: later ones have later times',
   options: {
-    'clock-error-ms': 'how wrong most clocks may be before the store may break that promise [any]',
+    'clock-error-ms':
+      'how much skew most clocks may have before the store may break that promise [any]',
     'times-follow':
       'real-time; or causes, if only the state of each time is promised (default real-time, or what the system promises)',
   },

@@ -45,7 +45,7 @@ export interface LockCalls {
 const calls: CallTable<LockCalls> = {
   lock: {
     takes: 'name',
-    description: 'takes the lock without waiting; false where another client holds it',
+    description: 'takes the lock without waiting; false if another client holds it',
     returns: {
       description: 'true, false or a fencing token',
       accepts: (value) => returns.boolean.accepts(value) || returns.number.accepts(value),
@@ -61,7 +61,7 @@ const calls: CallTable<LockCalls> = {
   },
   'write-with-token': {
     takes: 'name, token',
-    description: 'writes as holder of the lock; false where a newer fencing token was seen',
+    description: 'writes as holder of the lock; false if a newer fencing token was seen',
     optional: true,
     returns: returns.boolean,
   },

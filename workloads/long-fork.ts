@@ -21,7 +21,7 @@ const transactionsPerWrite = 4;
 
 export const longFork = {
   name: 'long-fork',
-  description: 'registers written once and read together, judged for an isolation level',
+  description: 'registers written once and read together, checked against an isolation level',
   // Shares the client, recovery and checker of the transactional workloads on registers.
   ...writesFollowReads,
 

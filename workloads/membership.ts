@@ -28,7 +28,7 @@ const readMembers = { f: 'read', value: null };
 
 export const membership = {
   name: 'membership',
-  description: 'nodes asked for their members: at the end each lists all running nodes',
+  description: 'membership: at the end each node lists all running nodes',
   options: {},
   calls,
   generator: ({ random }) => fromFunction(random, () => readMembers),

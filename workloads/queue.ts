@@ -27,19 +27,19 @@ export interface QueueCalls {
 const calls: CallTable<QueueCalls> = {
   enqueue: {
     takes: 'queue, element',
-    description: 'puts the element in',
+    description: 'enqueues the element',
     returns: returns.nothing,
   },
   dequeue: {
     takes: 'queue',
-    description: 'takes an element out; null where the queue is empty',
+    description: 'dequeues an element; null if the queue is empty',
     returns: returns.numberOrNull,
   },
 };
 
 export const queue = {
   name: 'queue',
-  description: 'queues: what was put in and acknowledged comes out, once',
+  description: 'queues: every acknowledged enqueue is dequeued exactly once',
   options: {
     delivery: `${deliveries.join(', ')} [exactly-once, or what the system promises]`,
   },

@@ -18,7 +18,7 @@ const compareAndSet: CallInfo = {
 export const registerCalls: CallTable<RegisterCalls> = {
   get: {
     takes: 'key',
-    description: 'reads the value; null where there is none',
+    description: 'reads the value; null if there is none',
     readOnly: true,
     returns: returns.value,
   },

@@ -25,10 +25,10 @@ import { promisedReads } from './stale-reads.ts';
 export const register = {
   name: 'register',
   description:
-    'independent registers under read, write and compare-and-set, judged for linearizability',
+    'independent registers under read, write and compare-and-set, checked for linearizability',
   options: {
     'stale-ms-max':
-      'how old reads may be (default 0, or what the system promises), read-after-write or unlimited; unless it is 0, that age, session guarantees and causality are judged instead of linearizability',
+      'how old reads may be (default 0, or what the system promises), read-after-write or unlimited; unless it is 0, that age, session guarantees and causality are checked instead of linearizability',
   },
   calls: registerCalls,
   // Clients keep no state between operations, so their sessions may be replaced at any time.

@@ -36,7 +36,7 @@ const calls: CallTable<RevisionCalls> = {
   },
   'read-progress': {
     takes: 'fromRevision',
-    description: 'opens another watch, and asks how far it is complete',
+    description: 'opens another watch, and requests a progress notification',
     readOnly: true,
     optional: true,
     returns: {

@@ -15,7 +15,7 @@ import { registerClient, registerLoad, registerTrial } from './register-operatio
 export const session = {
   name: 'session',
   description:
-    'registers read and written by every client, judged for session guarantees and causality',
+    'registers read and written by every client, checked for session guarantees and causality',
   options: {
     guarantees:
       'the promised session guarantees, comma-separated (default all four and causality, or what the system promises)',

@@ -28,7 +28,7 @@ const sequence = 'ids';
 
 export const uniqueIds = {
   name: 'unique-ids',
-  description: 'ids drawn from one sequence: none given out twice',
+  description: 'ids from one sequence: none is issued twice',
   options: {},
   calls,
 

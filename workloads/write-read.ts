@@ -20,7 +20,7 @@ import {
 export const writeRead = {
   name: 'write-read',
   description:
-    'transactions that read registers and write what they have read, judged for an isolation level',
+    'transactions that read registers and write what they have read, checked against an isolation level',
   // Shares the client, recovery and checker of the transactional workloads on registers.
   ...writesFollowReads,
 

@@ -19,7 +19,7 @@ import {
 export const writeSkew = {
   name: 'write-skew',
   description:
-    'transactions that read two registers and write one of them, judged for an isolation level',
+    'transactions that read two registers and write one of them, checked against an isolation level',
   // Shares the client, recovery and checker of the transactional workloads on registers.
   ...writesFollowReads,
 

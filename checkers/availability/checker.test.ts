@@ -121,7 +121,7 @@ describe('recovery', () => {
   test('all clients that work again in time is liveness', async () => {
     expect(await check(works, recover, works, finalReads(2))).toMatchObject({
       verdict: { verdict: 'valid' },
-      summary: expect.stringContaining('all 2 clients worked again within 10 s') as string,
+      summary: expect.stringContaining('all 2 clients recovered within 10 s') as string,
     });
   });
 
@@ -138,8 +138,7 @@ describe('recovery', () => {
       {
         type: 'not-recovered',
         kind: 'liveness',
-        summary:
-          '1 of 2 clients could not work again within 10 s after healing: no-leader (client 3)',
+        summary: '1 of 2 clients did not recover within 10 s after healing: no-leader (client 3)',
         entries: [9],
         details: { threads: 2, recoveredThreads: 1, errors: { timeout: 1, 'no-leader': 1 } },
       },
@@ -159,7 +158,7 @@ describe('recovery', () => {
     expect((await check(works, recover, tries, settle)).findings).toMatchObject([
       {
         summary:
-          '2 of 2 clients could not work again within 10 s after healing: not-connected at n1 (client 2); disk full at n2 (client 1)',
+          '2 of 2 clients did not recover within 10 s after healing: not-connected at n1 (client 2); disk full at n2 (client 1)',
       },
     ]);
   });
@@ -202,7 +201,7 @@ describe('clients that are refused after healing', () => {
     expect(result).toMatchObject({
       verdict: { verdict: 'valid' },
       summary: expect.stringContaining(
-        'all 2 clients worked again within 10 s after healing, 1 of them refused (mostly: held)',
+        'all 2 clients recovered within 10 s after healing, 1 of them refused (mostly: held)',
       ) as string,
     });
   });
@@ -266,8 +265,8 @@ describe('settling after recovery', () => {
   test('is reported with the quiet period, and recovery is judged by then', async () => {
     const result = await check(before, phase('final-reads'), works);
     expect(result.verdict).toEqual({ verdict: 'valid' });
-    expect(result.summary).toContain('all 2 clients worked again within 10 s after healing');
-    expect(result.summary).toContain('the cluster had been settled for 2 s when it was read last');
+    expect(result.summary).toContain('all 2 clients recovered within 10 s after healing');
+    expect(result.summary).toContain('the cluster had been settled for 2 s at the last read');
   });
 
   test('that never ends while every node responds is a violation of liveness', async () => {

@@ -39,7 +39,7 @@ import { stepSpans } from '../../src/core/history/sweep-spans.ts';
 export const availability: NamedChecker = {
   name: 'availability',
   description:
-    'enough operations succeeded, some ran during faults, and clients worked again after healing',
+    'enough operations succeeded, some ran during faults, and clients recovered after healing',
   spec: { checker: 'availability' },
   check({ history, nodes }): CheckResult {
     const marks = marksIn(history);

@@ -39,7 +39,7 @@ function notesOn(...groups: readonly (readonly (Mark & { after: number })[])[]) 
 }
 
 describe('a leader that was out of reach', () => {
-  test('and led before and after is a note', () => {
+  test('and was the leader before and after is a note', () => {
     const notes = notesOn(cutOff(n1), fault('kill', 4, { leader: n1, after: { n1: 'dead' } }), [
       ...finalReads(n1),
     ]);
@@ -48,7 +48,7 @@ describe('a leader that was out of reach', () => {
         type: 'no-failover',
         kind: 'note',
         summary:
-          'no leader was replaced: n1 was out of reach 2 times, for up to 6.0 s, and led before and after',
+          'no leader was replaced: n1 was unreachable 2 times, for up to 6.0 s, and was the leader before and after',
       },
     ]);
   });

@@ -73,8 +73,8 @@ function unreplacedLeader(
   if (isolations.length === 0) return [];
   const seconds = Math.max(...isolations.map(secondsOf));
   const summary =
-    `no leader was replaced: ${leader} was out of reach ${counted(isolations.length, 'time')}, ` +
-    `for up to ${seconds.toFixed(1)} s, and led before and after`;
+    `no leader was replaced: ${leader} was unreachable ${counted(isolations.length, 'time')}, ` +
+    `for up to ${seconds.toFixed(1)} s, and was the leader before and after`;
   const entries = isolations.map(({ index }) => index).slice(0, entriesMax);
   return [{ type: 'no-failover', kind: 'note', summary, entries, details: { leader, seconds } }];
 }

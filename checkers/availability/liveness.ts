@@ -14,7 +14,7 @@ import type { ShortTimeout } from './short-timeout.ts';
 import type { Stalls } from './stalls.ts';
 
 export interface LivenessEvidence {
-  /** Whether clients worked again after healing. */
+  /** Whether clients recovered after healing. */
   readonly recovery?: Recovery;
   /** Periods without progress although enough nodes were up and connected. */
   readonly stalls?: Stalls | undefined;

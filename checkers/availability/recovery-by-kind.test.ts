@@ -103,7 +103,7 @@ test('a client without any response has not recovered', async () => {
   const result = await check(
     run({ trials: [served(0), client(1, 'read', 'fail', 'not-connected')] }),
   );
-  expect(result.summary).toContain('1 of 2 clients could not work again within 10 s');
+  expect(result.summary).toContain('1 of 2 clients did not recover within 10 s');
 });
 
 describe('an error that the healthy system returns too', () => {

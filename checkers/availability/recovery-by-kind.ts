@@ -90,13 +90,13 @@ export function recoveryByKind(
   if (refusals.length === 0 && atFollower !== undefined)
     return {
       kind: 'recovered',
-      summary: `the leader's clients worked again${within} after healing`,
+      summary: `the leader's clients recovered${within} after healing`,
       note: stayedAtFollowers(atFollower, tried),
     };
   if (refusals.length === 0)
     return {
       kind: 'recovered',
-      summary: `all ${clientsIn(phase)} clients worked again${within} after healing`,
+      summary: `all ${clientsIn(phase)} clients recovered${within} after healing`,
     };
   const refusedClients = failures.filter((ofThread) => ofThread.length > 0).length;
   const problem = `${refusedClients} of ${clientsIn(phase)} clients had every ${kindsIn(refusals, 'and')} refused after healing${mostOften(countErrors(refusals))}`;
@@ -157,7 +157,7 @@ function servedSingleClients(
 }
 
 const nothingWorkedUnderLoad =
-  "no operation succeeded under load; if the warm-up's operations block later ones, as a lock does, list others in the workload's `trial`";
+  "no operation succeeded under load; if the smoke test's operations block later ones, as a lock does, list others in the workload's `trial`";
 
 function notRecovered(
   phase: RecoveryPhase,
@@ -170,7 +170,7 @@ function notRecovered(
   const clients = `${outages.size} of ${threads} clients`;
   const problem = outages.keys().every((thread) => progress.gotResponse(thread))
     ? `no ${kindsIn(failures, 'or')} succeeded for ${clients}`
-    : `${clients} could not work again`;
+    : `${clients} did not recover`;
   return {
     type: 'not-recovered',
     kind: 'liveness',

@@ -49,7 +49,7 @@ export function recoveryOf(
   const judged = first('not-recovered') ?? first('unproven') ?? first('recovered');
   if (judged !== undefined || spans.length === 0 || ofSteps.length > 0) return judged ?? last;
   // Every step of the sweep recovered, and the run ended before its final recovery.
-  return { kind: 'recovered', summary: 'clients worked again after each completed step' };
+  return { kind: 'recovered', summary: 'clients recovered after each completed step' };
 }
 
 /**
@@ -102,7 +102,7 @@ function recoveryIn(
   const refusalNote = refused === 0 ? '' : `, ${refused} of them refused${mostOften(refusals)}`;
   return {
     kind: 'recovered',
-    summary: `all ${threads} clients worked again${within} after healing${refusalNote}`,
+    summary: `all ${threads} clients recovered${within} after healing${refusalNote}`,
   };
 }
 
@@ -146,7 +146,7 @@ function notRecovered(attempts: RecoveryPhase, servedThreads: number): Recovery 
   const finding: Finding = {
     type: 'not-recovered',
     kind: 'liveness',
-    summary: `${missing} could not work again${within} after healing${why}`,
+    summary: `${missing} did not recover${within} after healing${why}`,
     entries: lastTries.slice(0, entriesMax),
     details: { threads, recoveredThreads: servedThreads, errors },
   };

@@ -39,7 +39,7 @@ export function settlementOf(entries: readonly Entry[]): Settlement | undefined 
   if (failed !== undefined) return unsettled(begin, failed, entries);
   const quietSeconds = begin && numberInMark(begin, 'quietSeconds');
   if (quietSeconds === undefined || mark('final-reads') === undefined) return undefined;
-  const summary = `the cluster had been settled for ${quietSeconds} s when it was read last`;
+  const summary = `the cluster had been settled for ${quietSeconds} s at the last read`;
   return { verdict: valid, summary, findings: [] };
 }
 

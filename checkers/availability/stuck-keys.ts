@@ -170,7 +170,7 @@ function excuseFor(completions: readonly Entry[], marks: readonly Entry[]): stri
   if (wasDamaged) return 'a store may refuse data that disk-damage has destroyed';
   const recover = marks.find(({ process, f }) => process === phaseProcess && f === 'recover');
   return recover && fieldOf(recover, 'refusalsMayLast') === true && completions.every(isRefusal)
-    ? "the workload's own rules may allow that"
+    ? 'the workload may allow that'
     : undefined;
 }
 

@@ -61,7 +61,7 @@ export function readOnlySinceFaults(
   return `no ${[...functions].join(' or ')} succeeded since the first fault began, of ${attempts} attempts`;
 }
 
-/** The error of a compare-and-set whose register had another value. */
+/** The error of a compare-and-set whose register had a different value. */
 const otherValue = 'other value';
 
 /** `readOnlySinceFaults` needs at least this many refused writes. */

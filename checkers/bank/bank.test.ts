@@ -51,7 +51,7 @@ describe('bank', () => {
     );
   });
 
-  test('a wrong total names the transfer of its difference, since the last right total', async () => {
+  test('a wrong total names the transfer of its difference, since the last correct total', async () => {
     const other = ['0 invoke transfer {"from":1,"to":0,"amount":2}', '0 ok transfer null'];
     const lines = [...moved, ...read('[5,15]'), ...moved, ...other, ...read('[2,13]')];
     const [finding] = (await judged('bank', lines, { total: 20 })).findings;

@@ -118,7 +118,7 @@ function withTransfers(
   const othersNote = others.length === 0 ? '' : `, and of ${counted(others.length, 'earlier one')}`;
   return withStory(
     { ...finding, entries: [...finding.entries, suspect.invokeIndex] },
-    `${overlap} The difference, ${Math.abs(wrong.total - expected)}, is the amount of a transfer by client ${suspect.process}${othersNote} since the last right total.`,
+    `${overlap} The difference, ${Math.abs(wrong.total - expected)}, is the amount of a transfer by client ${suspect.process}${othersNote} since the last correct total.`,
   );
 }
 

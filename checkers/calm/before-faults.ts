@@ -11,7 +11,7 @@ import { isServedRequest } from '../availability/error-classes.ts';
 import { mostOften } from '../availability/counts.ts';
 
 export const harshConditions =
-  'responses and failures are judged only with --option sim.conditions=calm';
+  'responses and failures are checked only with --option sim.conditions=calm';
 
 /** For each bound that the system states, returns a summary if it held, or else a finding. */
 export function beforeFaults(

@@ -51,6 +51,6 @@ function staleFinding(
 export const causalCycleFinding = (steps: readonly RegisterStep[]): Finding =>
   violation(
     'causal-cycle',
-    `${steps.length} operations cause each other in a circle: ${steps.map(({ operation }) => `of client ${operation.process}`).join(', ')}`,
+    `${steps.length} operations form a causal cycle: ${steps.map(({ operation }) => `of client ${operation.process}`).join(', ')}`,
     steps.map(({ operation }) => operation),
   );

@@ -51,7 +51,7 @@ export function claimResultOf(
   if (violations.length > 0)
     return { ...result, verdict: invalid('safety'), summary: headline(violations) };
   if (judged.length < count) {
-    const summary = `the budget ended with ${grouped(judged.length)} of ${grouped(count)} objects judged`;
+    const summary = `the budget ended with ${grouped(judged.length)} of ${grouped(count)} objects checked`;
     return { ...result, verdict: unknown('budget'), summary };
   }
   const undecided = judged.find(({ judgement }) => judgement.undecided !== undefined);
@@ -77,7 +77,7 @@ export function claimResultOf(
   }
   const unjudgedNote =
     vacuous.length > 0
-      ? `; ${grouped(vacuous.length)} of ${grouped(count)} keys could not be judged`
+      ? `; ${grouped(vacuous.length)} of ${grouped(count)} keys could not be checked`
       : '';
   const unreadNote =
     unreadKeys > 0 ? `; the final reads of ${counted(unreadKeys, 'key')} failed` : '';

@@ -207,12 +207,12 @@ function resultOf(judged: readonly Judged[], excuse: string, stepAt: StepLocator
     ? {
         ...shared,
         verdict: unknown('vacuous'),
-        summary: 'no node was asked while it was certain which nodes were alive',
+        summary: 'no node was queried while it was certain which nodes were alive',
       }
     : {
         ...shared,
         verdict: valid,
-        summary: `${counted(opinions, 'opinion')} of nodes about others, all correct`,
+        summary: `${counted(opinions, 'opinion')} of nodes about their peers, all correct`,
       };
 }
 

@@ -194,7 +194,7 @@ export class ReferenceBaseline {
     if (repetitions.some(({ replies }) => replies.some((reply) => reply?.outcome === 'timeout')))
       return `${id} timed out in an undisturbed run`;
     if (repetitions.some(({ isUnsettled }) => isUnsettled))
-      return `explore.settled did not come true after an undisturbed run of ${id}`;
+      return `explore.settled did not become true after an undisturbed run of ${id}`;
     const cause = 'the service may keep state that survives the reset, such as a cache';
     if (varies(repetitions, statusesOf))
       return `two serial runs of ${id} got ${repetitions.map(statusesOf).join(', then ')}; ${cause}`;

@@ -302,7 +302,7 @@ function allowedReferences(
 
 function findUnsettled({ baseline, run, when }: TrialEvidence): Ruling | undefined {
   if (!run.isUnsettled) return undefined;
-  const summary = `explore.settled did not come true ${when}`;
+  const summary = `explore.settled did not become true ${when}`;
   return ruling('warning', 'unsettled', baseline.subject.id, summary);
 }
 

@@ -100,7 +100,7 @@ function judgeMixture(evidence: TrialEvidence): Ruling {
     !hasSameRows(alone[0]!, alone[1]!) &&
     alone.every(({ facts }) => facts.length > 0 && subtractFacts(facts, run.facts).length === 0);
   if (isSecondIgnored && hasBothEffects) {
-    const summary = `${opening} and changed ${name}, but one after the other the second has no effect`;
+    const summary = `${opening} and changed ${name}, but when run serially the second has no effect`;
     return ruling('violation', 'write-skew', name, summary);
   }
   const summary = `${opening}, but ${name} ends as in neither serial order`;
@@ -139,7 +139,7 @@ function findBothAccepted(evidence: TrialEvidence): Ruling | undefined {
     return erased.length > 0 || isSpentTwice(evidence, sharedFacts);
   };
   const refusal = refusalIn(baseline.serial[0]!);
-  const summary = `${describeBothSucceeded(evidence)}, but one after the other the second gets ${refusal?.status}`;
+  const summary = `${describeBothSucceeded(evidence)}, but when run serially the second gets ${refusal?.status}`;
   return {
     ...ruling(violationIf(hasWorkedTwice()), 'both-accepted', title, summary),
     damage: { isAcknowledged: true, left: differences.map(effectOfFact) },

@@ -110,7 +110,7 @@ function findExtraRows(evidence: TrialEvidence, fact: RowFact): Ruling | undefin
     [...new Set(rows)].reduce((sum, row) => sum + (isSetApart(evidence, row) ? 0 : row.count), 0);
   if (fact.kind !== 'insert' || writerCount === 0) return undefined;
   if (!exceedsSerial(evidence, fact, countOrdinary)) return undefined;
-  const summary = `${describeBothSucceeded(evidence)}, and left more rows in ${fact.name} than one after the other`;
+  const summary = `${describeBothSucceeded(evidence)}, and left more rows in ${fact.name} than a serial run`;
   if (writerCount === 1) return ruling(violationIf(isFinal), 'leftover-rows', fact.name, summary);
   if (mayBeRepeated(evidence, fact)) return ruling('warning', 'duplicate-rows', fact.name, summary);
   const hasDeletes = run.facts.some(({ kind, table }) => kind === 'delete' && table === fact.table);
@@ -171,7 +171,7 @@ function findRepeatedValues(evidence: TrialEvidence, fact: RowFact): Ruling[] {
     .filter((column) => !isBookkeepingColumn(column) && isRepeated(column))
     .map((column) => {
       const name = `${fact.table}.${column}`;
-      const summary = `${describeBothSucceeded(evidence)} with the same ${name}, which differs one after the other`;
+      const summary = `${describeBothSucceeded(evidence)} with the same ${name}, which differs in a serial run`;
       return ruling('violation', 'duplicate-value', name, summary);
     });
 }

@@ -87,7 +87,7 @@ function excuseOf(shortfall: Observed): string | undefined {
   const { isAcknowledged, isDeferred, isAbandoned, missing, left, retry } = shortfall;
   // A stamp whose absence lets the request take effect again, like `used_at`, is a state.
   if (left.length > 0 && retry !== 'repeats' && missing.every(({ isStamp }) => isStamp))
-    return 'only a stamp of the current time is missing';
+    return 'only a timestamp is missing';
   if (isAcknowledged)
     return isDeferred && !isAbandoned ? 'the status 202 promises no result yet' : undefined;
   const calls = left.filter(({ kind }) => kind === 'call');
@@ -125,7 +125,7 @@ export function gradeRepetition(repetition: Repetition, intents: Intents): Grade
   if (uncertainty !== undefined || isHarmful) return { damage, caveat: uncertainty };
   const isMail = effect.kind === 'role';
   const caveat = isMail
-    ? 'a fault may rightly repeat a mail'
+    ? 'a fault may legitimately repeat an email'
     : 'the receiver may ignore the second';
   return { damage, caveat };
 }

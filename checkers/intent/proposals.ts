@@ -47,7 +47,7 @@ function proposalsFor(
     missing.some((each) => !each.unfinished && !isOutsideEffect(each));
   const ofMissing: Proposal[] = isPromised
     ? [repair]
-    : [[missing, 'optional', 'the request may do without it'], repair];
+    : [[missing, 'optional', 'the request may not need it'], repair];
   const isSideEffectMissing =
     isAcknowledged ||
     missing.every((each) => isOutsideEffect(each) || each.unfinished || dispensable.has(each.name));

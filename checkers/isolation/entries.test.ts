@@ -24,7 +24,7 @@ const historyFrom = (...all: readonly EntryFields[]): History =>
   );
 const append = ['append', 'x', 1];
 const noList = 'its value is not a list of micro-operations';
-const ofAnother = 'entry 1: completes another transaction than entry 0 invokes';
+const ofAnother = 'entry 1: completes a different transaction than entry 0 invokes';
 
 describe('is refused', () => {
   test.each<[string, ...EntryFields[]]>([

@@ -124,7 +124,7 @@ const mismatchError = (entries: EntryColumns, completed: number, invoked: number
   entryError(
     entries,
     completed,
-    `completes another transaction than entry ${indexAt(entries, invoked)} invokes`,
+    `completes a different transaction than entry ${indexAt(entries, invoked)} invokes`,
   );
 
 /** Throws a `data` error unless the micro-operation is a list of two or three parts. */

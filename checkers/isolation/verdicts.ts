@@ -67,7 +67,7 @@ export const anomalyOrder: readonly AnomalyName[] = [
 export const vacuousIsolationResult = (checker: string, transactions: number): CheckResult => ({
   checker,
   verdict: unknown('vacuous'),
-  summary: `none of ${transactions} transactions is known to have happened and read anything, so there is nothing to judge`,
+  summary: `none of ${transactions} transactions is known to have happened and read anything, so there is nothing to check`,
   findings: [],
   figures: { transactions },
 });

@@ -25,7 +25,7 @@ const checker = 'linearizable';
 export const vacuousResult = (operations: number): CheckResult => ({
   checker,
   verdict: unknown('vacuous'),
-  summary: `none of ${grouped(operations)} operations is known to have succeeded, so there is nothing to judge`,
+  summary: `none of ${grouped(operations)} operations is known to have succeeded, so there is nothing to check`,
   findings: [],
   figures: { operations },
 });

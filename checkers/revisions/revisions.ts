@@ -29,7 +29,7 @@ export const revisionsClaim: Claim = {
   held: ({ revisions: count = 0, reads = 0, events = 0, notifications = 0 }) =>
     `${counted(count, 'revision')} in order, with ${counted(reads, 'read')}, ${counted(events, 'event')} and ${counted(notifications, 'progress notification')} that agree`,
   caveats: ({ notifications = 0 }) =>
-    notifications > 0 ? [] : [note('no-progress', 'no progress notification was judged', [])],
+    notifications > 0 ? [] : [note('no-progress', 'no progress notification was checked', [])],
 };
 
 function judge(operations: readonly Operation[], meter: Meter): ClaimJudgement {

@@ -55,7 +55,10 @@ function judge(operations: readonly Operation[], initial: Atom, meter: Meter): C
   const outcome = searchOrder(steps, initial, order, meter);
   const counts = { ...figures, operationsOrdered: outcome.furthest };
   if (outcome.kind === 'found') {
-    assert(isSequentialOrder(outcome.witness, steps, initial), 'the order that was found is none');
+    assert(
+      isSequentialOrder(outcome.witness, steps, initial),
+      'the order that was found is invalid',
+    );
     return { findings, figures: counts };
   }
   if (outcome.kind === 'cut-off') throw new BudgetEnded();

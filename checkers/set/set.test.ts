@@ -120,7 +120,7 @@ describe('set-full', () => {
     const read = [...lines, '1 invoke a:read', '1 ok a:read [1]'];
     expect(await judged('set-full', read)).toMatchObject({
       verdict: { verdict: 'valid' },
-      summary: '1 element stable, 0 never read; 1 of 2 keys could not be judged',
+      summary: '1 element stable, 0 never read; 1 of 2 keys could not be checked',
     });
   });
 });

@@ -45,7 +45,7 @@ describe('total-queue', () => {
     expect(await judged('total-queue', [...put, ...drained])).toMatchObject({
       verdict: { verdict: 'invalid', kind: 'safety' },
       summary:
-        '1 of 1 acknowledged element is lost: 1 never came out, and the queue was seen empty',
+        '1 of 1 acknowledged element is lost: no dequeue returned 1, and the queue was seen empty',
       findings: [{ type: 'lost-element', entries: [2, 0] }],
     });
     for (const empty of ['9 ok dequeue null', '9 fail dequeue null'])
@@ -67,13 +67,14 @@ describe('total-queue', () => {
     const taken = ['1 invoke dequeue', '1 info dequeue'];
     expect(await judged('total-queue', [...passed, ...put, ...taken, ...drained])).toMatchObject({
       verdict: { verdict: 'valid' },
-      summary: '2 acknowledged elements, 1 came out, 1 may have, in responses that were lost',
+      summary:
+        '2 acknowledged elements, 1 dequeued, 1 possibly dequeued, in responses that were lost',
     });
     const another = ['0 invoke enqueue 2', '0 ok enqueue 2'];
     expect(await judged('total-queue', [...put, ...another, ...taken, ...drained])).toMatchObject({
       verdict: { verdict: 'invalid' },
       summary:
-        'at least 1 of 2 acknowledged elements is lost: 1, 2 never came out, and the queue was seen empty',
+        'at least 1 of 2 acknowledged elements is lost: no dequeue returned 1, 2, and the queue was seen empty',
     });
     expect(await verdictOf('total-queue', [...put, ...drained, ...taken])).toMatch(/lost-element/);
   });

@@ -30,16 +30,16 @@ export function totalQueueFrom(options: RawCheckerOptions): Claim {
   return {
     name: 'total-queue',
     description: duplicatesAreViolations
-      ? 'what was put in and acknowledged comes out, as often as it was put in'
-      : 'what was put in and acknowledged comes out, at least once',
+      ? 'every acknowledged enqueue is dequeued exactly once'
+      : 'every acknowledged enqueue is dequeued at least once',
     reads: ['enqueue', 'dequeue', 'drain'],
     objects: 'by-key',
     judge: (operations) => judge(operations, duplicatesAreViolations, mayLose),
     held: ({ elementsAcknowledged = 0, elementsTaken = 0, elementsPerhapsTaken = 0 }) =>
       [
-        `${counted(elementsAcknowledged, 'acknowledged element')}, ${grouped(elementsTaken)} came out`,
+        `${counted(elementsAcknowledged, 'acknowledged element')}, ${grouped(elementsTaken)} dequeued`,
         ...(elementsPerhapsTaken > 0
-          ? [`${elementsPerhapsTaken} may have, in responses that were lost`]
+          ? [`${elementsPerhapsTaken} possibly dequeued, in responses that were lost`]
           : []),
       ].join(', '),
   };
@@ -92,7 +92,7 @@ function vacuityOf(
   if (!wasSeenEmptyAfter)
     return {
       vacuous:
-        'the queue was not seen empty after the last enqueues, so what is missing may be inside',
+        'the queue was not seen empty after the last enqueues, so the missing elements may still be in it',
     };
   return elements.some(({ taken }) => taken.length > 0)
     ? {}
@@ -116,7 +116,7 @@ function lostFinding({ empty, enqueues, lost }: Missing, acknowledged: number): 
   const names = shownList(evidence.map(({ input }) => input));
   return violation(
     'lost-element',
-    `${atLeast}${share(lost, acknowledged, 'acknowledged element')} ${are} lost: ${names} never came out, and the queue was seen empty`,
+    `${atLeast}${share(lost, acknowledged, 'acknowledged element')} ${are} lost: no dequeue returned ${names}, and the queue was seen empty`,
     [empty, ...evidence],
   );
 }
@@ -124,12 +124,12 @@ function lostFinding({ empty, enqueues, lost }: Missing, acknowledged: number): 
 function unexpected({ element, taken, put, failed }: QueueElement): Finding {
   const why =
     put.length > 0 || beganAfter(failed, taken[0]!)
-      ? 'before it was put in'
+      ? 'before it was enqueued'
       : failed.length > 0
         ? 'although its enqueue failed'
-        : 'but was never put in';
+        : 'but was never enqueued';
   const name = describeAtom(element);
-  return violation('unexpected-element', `element ${name} came out ${why}`, [
+  return violation('unexpected-element', `element ${name} was dequeued ${why}`, [
     ...taken,
     ...put,
     ...failed,
@@ -150,6 +150,6 @@ function duplicationOf({ element, taken, put }: QueueElement) {
   const putsUntil = put.filter(
     ({ invokeIndex }) => invokeIndex < takes[surplusIndex]!.completeIndex!,
   );
-  const summary = `element ${describeAtom(element)} had come out ${surplusIndex + 1} times when it had been put in ${putsUntil.length} times at most`;
+  const summary = `element ${describeAtom(element)} had been dequeued ${surplusIndex + 1} times when it had been enqueued ${putsUntil.length} times at most`;
   return { summary, evidence: [...takes, ...put] };
 }

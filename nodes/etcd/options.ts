@@ -17,7 +17,7 @@ const numbers = wholeNumberOptions({
     default: 600,
     min: 5,
     description:
-      'milliseconds of silence after which a follower runs for leader, at the earliest; it draws up to twice that',
+      'milliseconds of silence after which a follower starts an election; the actual timeout is random, up to twice that',
     samples: [300, 2000],
   },
   'snapshot-count': {

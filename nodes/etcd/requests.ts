@@ -83,6 +83,9 @@ export function valueIn({ kvs }: GatewayJson): Value {
 }
 
 const noValue = (found: unknown): SessionError =>
-  new SessionError('bad-answer', `not a value of ours: ${JSON.stringify(found).slice(0, 200)}`);
+  new SessionError(
+    'bad-answer',
+    `not a value that dsp wrote: ${JSON.stringify(found).slice(0, 200)}`,
+  );
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');

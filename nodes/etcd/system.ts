@@ -37,7 +37,7 @@ const server: Role = {
 
 export const etcd: System<EtcdSession> = {
   name: 'etcd',
-  description: "etcd as it is, through its gRPC API: each client asks one node's key-value store",
+  description: "unmodified etcd, through its gRPC API: each client uses one node's key-value store",
   nodesMin: 1,
   offers: [
     'get',

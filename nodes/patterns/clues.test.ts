@@ -190,7 +190,7 @@ test.each([
   [
     'broken-promise',
     'n1 ballot-promised 9; n1 started 2; n1 ballot-promised [5|10]',
-    'after a restart went along with the lower ballot 5',
+    'after a restart took part in the lower ballot 5',
     '',
   ],
   [

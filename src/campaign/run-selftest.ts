@@ -146,7 +146,7 @@ function summaryOf(
     summary: [
       `${found.size} of ${bugs.size} bugs found${medianText([...found.values()].map(leastCpuSeconds))}`,
       ...(leftOut.length === 0 ? [] : [`${leftOut.length} left out`]),
-      ...(right === undefined ? [] : [`right systems: ${right.summary}`]),
+      ...(right === undefined ? [] : [`correct systems: ${right.summary}`]),
     ].join('; '),
     hunts,
     leftOut,

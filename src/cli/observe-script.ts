@@ -30,7 +30,7 @@ export async function observeForInit(
   if (flags.client !== undefined) clientKindNamed(flags.client);
   newConfigPath(folder, true);
   const saved = join(folder, savedFolder);
-  if (existsSync(saved)) throw alreadyExists(saved, 'remove it to have it written again');
+  if (existsSync(saved)) throw alreadyExists(saved, 'remove it to generate it again');
   using interruption = listenForInterruption(() => printMessage('stopping the script'));
   const signal = interruption.graceful;
   printMessage('running the script in a sandbox, until it has started nothing new for a while');

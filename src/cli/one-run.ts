@@ -88,5 +88,5 @@ export const endSignalOf = ({ graceful }: Interruption, { deadline }: OneRunOpti
   deadline ? AbortSignal.any([graceful, deadline]) : graceful;
 
 export const firstSignalMessage =
-  'interrupted: healing, then judging what there is; once more to stop at once';
+  'interrupted: healing, then checking the history so far; press Ctrl-C again to abort';
 export const secondSignalMessage = 'stopping at once';

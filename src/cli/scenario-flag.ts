@@ -16,6 +16,6 @@ export function withScenarioFlag<Parsed extends Readonly<Record<string, unknown>
   const { scenario, nemesis = [sweepName], option = [] } = flags;
   if (typeof scenario !== 'string') return flags;
   if (String(nemesis) !== sweepName)
-    throw usageError('--scenario has its own faults, so it cannot be combined with --nemesis');
+    throw usageError('--scenario defines the faults, so it cannot be combined with --nemesis');
   return { ...flags, nemesis, option: [...(option as string[]), `${sweepScenario}=${scenario}`] };
 }

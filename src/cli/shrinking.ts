@@ -115,7 +115,7 @@ export async function shrinkRecorded(
   );
   const hasSeveral = firstOfEachViolation(findings).length > 1;
   if (hasSeveral && chosen === undefined && !options.quiet)
-    printMessage(`--finding selects another violation than the first: ${listViolations(findings)}`);
+    printMessage(`--finding selects a violation other than the first: ${listViolations(findings)}`);
   announce([recorded.plan], recorded.definitions);
   let hasSearched = false;
   if (suitsScenario(recorded.plan, recorded.definitions)) {
@@ -157,8 +157,8 @@ async function shrinkOperations(
     throw usageError(
       `there is nothing to shrink: ${recorded.folder} does not fail any more`,
       traitsOf(recorded.plan.runtime).isVirtual
-        ? 'the code has changed since; dsp replay says from where on it differs'
-        : 'it fails now and then only; more --trials find it more often',
+        ? 'the code has changed since; dsp replay shows the first difference'
+        : 'it fails only intermittently; raise --trials',
     );
   if (shrunk?.isSmaller === false) {
     if (shrunk.isSmallest)
@@ -298,7 +298,7 @@ async function write(
   if (!fails)
     printMessage(
       shrunk
-        ? `${from} failed when it was made this small, but not when that was run once more`
+        ? `${from} failed during shrinking, but not when it was repeated`
         : `the finding of ${from} did not show again, so the test is not known to fail`,
     );
   return interruption.status ?? (fails ? status : exitStatus.unknown);

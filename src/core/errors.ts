@@ -64,11 +64,14 @@ const otherFolders = '--out names another folder for results, TMPDIR for tempora
 /** Exhausted resources of the machine, by the system's error code. */
 const exhausted: Readonly<Record<string, readonly [problem: string, hint: string]>> = {
   ENOSPC: ['the disk is full', otherFolders],
-  EDQUOT: ['the disk quota is used up', otherFolders],
+  EDQUOT: ['the disk quota is exceeded', otherFolders],
   EROFS: ['the disk is read-only', otherFolders],
   EFBIG: ['a file would be larger than is allowed', 'ulimit -f unlimited'],
   EMFILE: ['a process would open more files than is allowed', 'ulimit -n 4096'],
-  ENFILE: ['the machine has too many open files', 'dsp clean ends what earlier runs left behind'],
+  ENFILE: [
+    'the machine has too many open files',
+    'dsp clean removes what earlier runs left behind',
+  ],
 };
 
 /**

@@ -83,7 +83,7 @@ test.each([
 });
 
 test('a fault that a system survives is the promise of that name', () => {
-  expect(textOf("survives: ['hung-disk']")).toMatch(/^Writes go on/);
+  expect(textOf("survives: ['hung-disk']")).toMatch(/^Writes resume/);
 });
 
 test.each([

@@ -39,7 +39,7 @@ const byKey = topicOf(
       ['violated', 'The quoted lines contradict it, and no buffer or crash can explain them.'],
       [
         'not tested',
-        'It had no case, so a whole sweep is unknown. `dsp try` shows how many lines each event has matched.',
+        'It had no data, so a whole sweep is unknown. `dsp try` shows how many lines each event has matched.',
       ],
     ],
     page: 'docs/guides/rules.md',

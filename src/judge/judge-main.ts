@@ -134,7 +134,7 @@ async function loadWithin(
 }
 
 const tooLarge = (checker: string): TimedCheck => ({
-  result: outOfBudget(checker, 'the history takes more memory than there is'),
+  result: outOfBudget(checker, 'the history does not fit in memory'),
   checkMs: 0,
 });
 

@@ -233,7 +233,7 @@ describe('exceeding the limits', () => {
       {
         checker: 'linearizable',
         verdict: { verdict: 'unknown', reason: 'budget' },
-        summary: 'the check was not finished: the memory of its process was full',
+        summary: 'the check was not finished: it ran out of memory',
       },
       { checker: 'availability', verdict: { verdict: 'valid' } },
     ]);
@@ -251,7 +251,7 @@ describe('exceeding the limits', () => {
     expect(checks[0]!.result).toMatchObject({
       verdict: { verdict: 'invalid', kind: 'safety' },
       summary:
-        'no order of the operations explains all results; the check was not finished: the memory of its process was full',
+        'no order of the operations explains all results; the check was not finished: it ran out of memory',
       findings: [
         { type: 'not-linearizable', kind: 'safety' },
         { type: 'unfinished-check', kind: 'note' },
@@ -282,7 +282,7 @@ describe('exceeding the limits', () => {
     expect(operations).toBe(0);
     const tooLarge = {
       verdict: { verdict: 'unknown', reason: 'budget' },
-      summary: 'the check was not finished: the history takes more memory than there is',
+      summary: 'the check was not finished: the history does not fit in memory',
     };
     expect(checks.map(({ result }) => result)).toMatchObject([tooLarge, tooLarge]);
     expect(await check(2 ** 26)).toMatchObject({ operations: 1 });
@@ -297,7 +297,7 @@ describe('exceeding the limits', () => {
     });
     expect(checks[0]!.result).toMatchObject({
       verdict: { reason: 'budget' },
-      summary: 'the check was not finished: its time was over',
+      summary: 'the check was not finished: it timed out',
     });
   });
 

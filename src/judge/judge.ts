@@ -151,7 +151,7 @@ function sendRequest(
   return new Promise((resolve) => {
     const startSilenceTimer = (extraMs: number) =>
       setTimeout(
-        () => settle({ kind: 'cut-off', reason: 'its time was over' }),
+        () => settle({ kind: 'cut-off', reason: 'it timed out' }),
         Math.min(timerMsMax, request.budget.timeMsMax + extraMs),
       );
     let timer = startSilenceTimer(graceMs);
@@ -191,7 +191,7 @@ function sendRequest(
  */
 function outcomeOfExit(exitMessage: string, lastLine: string, exitReason: string): Outcome {
   if (exitReason === 'SIGKILL' || /out of memory|allocation failed/i.test(exitMessage))
-    return { kind: 'cut-off', reason: 'the memory of its process was full' };
+    return { kind: 'cut-off', reason: 'it ran out of memory' };
   return {
     kind: 'failed',
     error: harnessError(`the judging process ended with ${exitReason}: ${lastLine}`),

@@ -42,7 +42,7 @@ describe('a checker whose allocation fails', () => {
     expect(await resultOf(greedy(stale))).toEqual({
       ...stale,
       findings: [...stale.findings, expect.objectContaining({ kind: 'note', title: 'budget' })],
-      summary: 'a stale read; the check was not finished: more memory was asked for than there is',
+      summary: 'a stale read; the check was not finished: it ran out of memory',
     });
   });
 });

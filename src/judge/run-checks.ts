@@ -56,8 +56,7 @@ async function checkWithin(
     refuseWithoutTimes(checker, input);
     const checked = checker.check(input, budget, (found) => onFound((soFar = found)));
     const result = await Promise.race([checked, timedOut.promise]);
-    if (result === undefined)
-      return { result: outOfBudget(checker.name, 'its time was over', soFar) };
+    if (result === undefined) return { result: outOfBudget(checker.name, 'it timed out', soFar) };
     // Findings of `dsp explore` only get a table of the statements that exposed them.
     if (result.checker === 'explore') {
       if (result.verdict.verdict === 'invalid') onFound((soFar = result));
@@ -81,7 +80,7 @@ async function checkWithin(
   } catch (thrown) {
     if (isRefusedAllocation(thrown))
       return {
-        result: outOfBudget(checker.name, 'more memory was asked for than there is', soFar),
+        result: outOfBudget(checker.name, 'it ran out of memory', soFar),
       };
     return { result: failedCheck(checker.name, thrown, soFar), thrown };
   } finally {

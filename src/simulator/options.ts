@@ -46,7 +46,7 @@ export const simOptions: Options = {
   [conditionsOption]:
     'network and disk conditions that no other option sets: random (default, by the seed) or calm, as on a quiet host',
   [weatherOption]: `the earlier name of ${conditionsOption}, with drawn for random and fair for calm`,
-  [latencyOption]: `how long a frame takes, least and most (calm: ${quietConditions.latencyMsMin}-${quietConditions.latencyMsMax})`,
+  [latencyOption]: `the minimum and maximum latency of a frame (calm: ${quietConditions.latencyMsMin}-${quietConditions.latencyMsMax})`,
   ...Object.fromEntries(
     Object.entries(numberOptions).map(([name, { description, field }]) => [
       name,

@@ -127,7 +127,7 @@ class FileHistoryWriter implements HistoryWriter {
 
   #assertWritable(): void {
     if (this.#descriptor === undefined)
-      throw harnessError(`the history ${this.#file} is closed already`);
+      throw harnessError(`the history ${this.#file} is already closed`);
     if (this.#failure !== undefined) this.#fail(this.#failure);
   }
 
@@ -140,7 +140,7 @@ class FileHistoryWriter implements HistoryWriter {
   #unwritable(cause: unknown): DspError {
     return environmentError(
       `the history ${this.#file} cannot be written: ${messageOf(cause)}`,
-      'is the disk full? name a results folder on another with --out',
+      'is the disk full? use --out to write results to another disk',
       cause,
     );
   }

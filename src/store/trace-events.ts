@@ -165,7 +165,7 @@ function earlyEnd({ path, name, bytes }: StoredTrace, lastNs: number): TornTrace
     if (size === 0) return new TornTrace(`a trace is empty: ${name}`);
     const isMaybeWhole = true;
     return new TornTrace(
-      `nothing says where ${name} ends: it may lack events`,
+      `no record shows where ${name} ends: it may lack events`,
       lastNs,
       isMaybeWhole,
     );

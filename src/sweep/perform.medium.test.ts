@@ -79,13 +79,13 @@ test('a step misses if the new leader accepts no write', async () => {
 test('two clients find the new leader, but cannot ask the old one too', async () => {
   expect((await run(['kill:leader'], { threads: 2 })).missed).toBeUndefined();
   const { missed } = await run(['partition:leader-alone'], { threads: 2 });
-  expect(missed).toMatch(/but no client asked n1 after that$/);
+  expect(missed).toMatch(/but no client sent a request to n1 after that$/);
 });
 
 test('a script that does not observe its condition cannot pass', () => {
   const cluster = new ToyCluster();
   requireCondition(cluster.controls, stepNamed('kill:leader'));
-  expect(cluster.controls.record.missed).toMatch(/^it was not seen that .* is down$/);
+  expect(cluster.controls.record.missed).toMatch(/^dsp did not observe that .* is down$/);
 });
 
 test.each([
@@ -98,7 +98,7 @@ test.each([
 
 test('without a named leader, every node is cut off', async () => {
   const { observed } = await run(['partition:one'], {}, 'unknown');
-  expect(observed).toBe('each node was cut off; writes went on without n1, n2, n3');
+  expect(observed).toBe('each node was cut off; writes continued without n1, n2, n3');
 });
 
 test('the last write before a kill of all nodes is acknowledged, and never overwritten', async () => {

@@ -22,7 +22,7 @@ export async function performStep(controls: StepControls, step: Pick<Step, 'run'
 /** Makes the step a miss unless its script has reported its condition. */
 export function requireCondition(controls: StepControls, step?: Step): void {
   if (step?.condition !== undefined && controls.record.observed === undefined)
-    controls.miss(`it was not seen that ${step.condition}`);
+    controls.miss(`dsp did not observe that ${step.condition}`);
 }
 
 const lateWriteSeconds = 2;

@@ -66,7 +66,7 @@ test('a scenario that the design rules out is listed without a warning, and cann
   expect(checks.flatMap(({ findings }) => findings)).toContainEqual(
     expect.objectContaining({
       type: 'not-tested',
-      summary: expect.stringMatching(/late-votes:leader: n. began no generation/),
+      summary: expect.stringMatching(/late-votes:leader: n. started no election/),
     }),
   );
   const alone = await sweep(['late-votes'], flags, 2);

@@ -25,15 +25,13 @@ async function runOn(host: string): Promise<VerdictFile> {
 test('clients that never recover on an overloaded host leave the verdict open', async () => {
   const verdict = await runOn('busy');
   expect(verdict, verdict.summary).toMatchObject({ verdict: 'unknown', reason: 'undecided' });
-  expect(verdict.summary).toMatch(
-    /could not work again.*the host was overloaded.*use fewer clients/,
-  );
+  expect(verdict.summary).toMatch(/did not recover.*the host was overloaded.*use fewer clients/);
 });
 
 test('a client that blocks the thread is named instead of the host', async () => {
   const verdict = await runOn('blocked');
   expect(verdict, verdict.summary).toMatchObject({ verdict: 'unknown', reason: 'undecided' });
-  expect(verdict.summary).toMatch(/could not work again.*thread was blocked.*execSync/);
+  expect(verdict.summary).toMatch(/did not recover.*thread was blocked.*execSync/);
   expect(verdict.summary).not.toContain('overloaded');
 });
 

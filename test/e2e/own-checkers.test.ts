@@ -85,7 +85,7 @@ describe('a checker that', () => {
     expect(printed).toMatchObject({
       verdict: 'unknown',
       reason: 'budget',
-      summary: 'the check was not finished: its time was over',
+      summary: 'the check was not finished: it timed out',
     });
     expect(printed.checks.find(({ checker }) => checker === 'good')?.summary).toBe('all is well');
     expect(exitCode).toBe(2);

@@ -123,7 +123,7 @@ describe.runIf(hasRedis)('a campaign over a queue', () => {
     }).on('error', () => {});
     const { exitCode, stdout } = await campaign;
     await silent.close(true);
-    expect(stdout).toContain('crashed: two workers were lost while on it');
+    expect(stdout).toContain('crashed: two workers were lost while running it');
     expect(exitCode).toBe(70);
   });
 

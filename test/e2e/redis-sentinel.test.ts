@@ -45,7 +45,7 @@ describe.runIf(onThisHost)('Redis Sentinel', () => {
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'valid' });
     const notes = verdict.findings.map(({ kind, summary }) => `${kind}: ${summary}`);
     expect(notes).toEqual([
-      expect.stringMatching(/^note: no leader was replaced: n1 was out of reach 1 time/),
+      expect.stringMatching(/^note: no leader was replaced: n1 was unreachable 1 time/),
       expect.stringMatching(/^note: n\d tried to connect to n\d at port 26379/),
       expect.stringMatching(/^note: no partition cut .* that carried traffic/),
     ]);

@@ -81,9 +81,7 @@ describe('a broken service', () => {
 
   test('is caught if one instance never reconnects', async () => {
     const { stdout, exitCode } = await run(`${killDb} --option mode=never-reconnects`);
-    expect(stdout).toMatch(
-      /^invalid \(liveness\): 2 of 6 clients could not work again[^]* at api-2/,
-    );
+    expect(stdout).toMatch(/^invalid \(liveness\): 2 of 6 clients did not recover[^]* at api-2/);
     expect(exitCode).toBe(1);
   });
 

@@ -151,7 +151,7 @@ test('a campaign chooses the faults that work, and makes one run at a time', asy
     'close flag flaky-link inert late late-message lost-reply narrow-link slow-link',
   );
   const parallel = await dsp('campaign --nemesis kill --workers 2');
-  expect(parallel.stderr).toContain("parallel runs would meet each other's faults");
+  expect(parallel.stderr).toContain("parallel runs would see each other's faults");
   expect(parallel.exitCode).toBe(64);
 });
 

@@ -88,7 +88,7 @@ test('a run that is valid has nothing to shrink', async () => {
   const { plan, folder } = await recorded({ timeLimit: 2 });
   await expect(failedRun(folder, plan)).rejects.toMatchObject({
     code: 'usage',
-    message: `there is nothing to shrink: ${folder} is valid, and only an invalid run can be made smaller`,
+    message: `there is nothing to shrink: ${folder} is valid, and only an invalid run can be shrunk`,
   });
 });
 

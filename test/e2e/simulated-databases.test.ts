@@ -126,9 +126,9 @@ describe.skipIf(!hasDatabases())('a database in the simulator', () => {
     [
       'postgres',
       'WITH RECURSIVE r AS (SELECT 1 UNION ALL TABLE r) SELECT count(*) FROM r',
-      /db \(PostgreSQL .*\) has computed for 1 s without a pause, for WITH RECURSIVE/,
+      /db \(PostgreSQL .*\) has been computing for 1 s without a pause, for WITH RECURSIVE/,
     ],
-    ['redis', 'EVAL|while true do end|0', /has computed for 1 s without a pause, for EVAL/],
+    ['redis', 'EVAL|while true do end|0', /has been computing for 1 s without a pause, for EVAL/],
     ['postgres', "COPY stamps TO PROGRAM 'true'", /runs a shell command, for COPY stamps/],
   ])('ends without a verdict when %s gets %s', async (system, statement, message) => {
     const { exitCode, all } = await runScript(system, [statement], ' --option sim.busy-seconds=1');

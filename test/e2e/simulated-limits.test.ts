@@ -52,7 +52,7 @@ test.each([
   const { exitCode, stderr } = await run('test', mode, '--option sim.busy-seconds=2');
   expect(stderr).toMatch(
     new RegExp(
-      `n1 has computed for 2 s without a pause at server.mjs:(${lineOf(words)}|${lineOf(words) - 1})\n`,
+      `n1 has been computing for 2 s without a pause at server.mjs:(${lineOf(words)}|${lineOf(words) - 1})\n`,
     ),
   );
   expect(exitCode).toBe(64);

@@ -77,7 +77,7 @@ test('--dry-run lists the steps beside the plan', async () => {
     'test --nemesis sweep --option sweep.skip=kill:all --dry-run',
   );
   expect(JSON.parse(stdout)).toMatchObject({ nemeses: ['sweep'] });
-  expect(stderr).toMatch(/pause:leader +a new leader accepts a write while the old one is still/);
+  expect(stderr).toMatch(/pause:leader +a new leader accepts a write while the old one still gets/);
   expect(stderr).toContain(
     'skipped: kill:all, slow-kill:all, kill-again:all, flipped-bit: sweep.skip',
   );

@@ -85,7 +85,7 @@ test.each([
   ['missing-undefined', /✗ calls .*get must return .* returned undefined/],
   ['other-call', /✗ calls +next-id at .*"status 500"/],
   ['always-swaps', /✗ calls +compare-and-set .* returned true/],
-  ['not-joined', /✗ calls +the nodes seem not to be joined.*`ports.peers`/s],
+  ['not-joined', /✗ calls +the nodes do not seem to form a cluster.*`ports.peers`/s],
   ['bootstrap', /✗ restart .*n1 \| error: cannot bootstrap.*flag that bootstraps/s],
   ['bad-event', /✗ events .*vote-granted lacks the field generation/],
   ['data-outside', /✗ data +a value survived.*`dataFolder`/s],

@@ -24,7 +24,7 @@ test.each([
 ])('the headline names the clients of %s, not the cluster', async (broken, clients, nodes) => {
   const { summary, findings } = await runWith(broken);
   expect(summary).toContain(
-    `${clients} clients could not work again within 3 s after healing: disk full at ${nodes} (clients `,
+    `${clients} clients did not recover within 3 s after healing: disk full at ${nodes} (clients `,
   );
   expect(findings.map(({ type }) => type)).toEqual(['not-recovered']);
 });

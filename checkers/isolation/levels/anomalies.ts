@@ -16,15 +16,15 @@ export type CycleName = `${(typeof cycleNames)[number]}${(typeof variants)[numbe
 /** The anomalies that are not cycles; the most severe first. */
 export const simpleMeanings = {
   'duplicate-elements': 'a read shows an element twice',
-  'cyclic-versions': 'the versions of a key come before one another in a circle',
-  'incompatible-order': 'two reads show the elements of a key in orders that do not fit',
+  'cyclic-versions': 'the version order of a key has a cycle',
+  'incompatible-order': 'two reads show the elements of a key in incompatible orders',
   'thin-air-read': 'a read shows a value that was never written',
-  'dirty-update': 'a write that did not happen was built upon',
-  G1a: 'a read shows a write that did not happen',
-  G1b: 'a read shows what a transaction wrote before it wrote its last',
-  'future-read': 'a transaction read what it wrote only later',
-  'own-write-unseen': 'a transaction did not see what it had itself written',
-  internal: 'a transaction contradicts what it had itself read or written',
+  'dirty-update': 'a write builds on an aborted write',
+  G1a: 'a read shows an aborted write',
+  G1b: 'a read shows an intermediate write of a transaction',
+  'future-read': 'a transaction read its own later write',
+  'own-write-unseen': 'a transaction did not see its own write',
+  internal: 'a transaction contradicts its own earlier reads or writes',
   'lost-update': 'two transactions read the same version and overwrote it',
 } as const;
 export type SimpleAnomalyName = keyof typeof simpleMeanings;

@@ -257,7 +257,7 @@ describe('a history that cannot be judged', () => {
     };
     const entries = [invocation!, other];
     await expect(judged('list-append', { ...history, entries })).rejects.toMatchObject({
-      message: 'entry 1: completes another transaction than entry 0 invokes',
+      message: 'entry 1: completes a different transaction than entry 0 invokes',
     });
   });
 });

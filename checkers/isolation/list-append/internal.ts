@@ -41,7 +41,7 @@ export function findInternalListAnomalies(
       'internal',
       [t],
       () =>
-        `${name(t)} read ${found(mop)} of key ${key(mopKey[mop]!)}, against what it had itself read or appended`,
+        `${name(t)} read ${found(mop)} of key ${key(mopKey[mop]!)}, which contradicts its own earlier reads or appends`,
     );
   for (let t = 0; t < count; t++) {
     if (known[t] === 0) continue;

@@ -92,5 +92,5 @@ const reasonDescriptions = new Map<number, string>([
   [reasons.sequential, 'one client ran one after the other'],
   [reasons.linearizable, 'keys are linearizable'],
   [reasons.order, 'by the order of transactions'],
-  [reasons.initial, 'every version comes after none'],
+  [reasons.initial, 'the initial state precedes every version'],
 ]);

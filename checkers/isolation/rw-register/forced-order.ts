@@ -38,7 +38,7 @@ export function forcedCycles(
   variant: number,
   meter: Meter,
 ): ForcedCycles {
-  meter.stage('looking for an order of versions that reads demand');
+  meter.stage('inferring the version order from reads');
   const sessions = sessionsFor(variant, sessionsOf(txns, known, meter));
   // The causal axiom infers more orders, but needs a vector clock entry for each pair of
   // transaction and session. If that is too much memory, the weaker read-atomic axiom is used.

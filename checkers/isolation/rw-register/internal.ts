@@ -41,7 +41,7 @@ export function findInternalRegisterAnomalies(
       anomaly,
       [t],
       () =>
-        `${name(t)} read ${found(mop)} of key ${key(mopKey[mop]!)}, against what it had itself read or written`,
+        `${name(t)} read ${found(mop)} of key ${key(mopKey[mop]!)}, which contradicts its own earlier reads or writes`,
     );
   for (let read = 0; read < reads.count; read++) {
     const mop = reads.mop[read]!;

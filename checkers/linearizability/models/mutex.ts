@@ -12,7 +12,7 @@ const functions: readonly string[] = ['acquire', 'release'] satisfies MutexCall[
 
 export const mutex = (): Model<boolean, MutexCall> => ({
   name: 'mutex',
-  description: 'a lock that is acquired and released, and held once at a time',
+  description: 'a lock with at most one holder at a time',
   functions,
   initial: false,
   call({ f }) {

@@ -155,6 +155,6 @@ const readAndWrite = registerModel({
 
 const withCompareAndSet = registerModel({
   name: 'cas-register',
-  description: 'a register that is read, written, and written on condition of its value',
+  description: 'a register that is read, written, and compared-and-set',
   functions: ['read', 'write', 'compare-and-set', 'cas'],
 });

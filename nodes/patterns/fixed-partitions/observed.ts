@@ -106,7 +106,7 @@ export const oldOwnersStop = ruleInvariant(
     isOnDemand: true,
   },
   {
-    description: 'the owner of a moved partition does not go on working beside the new one',
+    description: 'the owner of a moved partition stops working once the new one begins',
     situation: 'a partition that moves away from a running node',
   },
 );

@@ -7,7 +7,7 @@ import { cutScan, type CutScan, type SpanToRead } from './scan-pieces.ts';
 /** Nodes that divide the range of a scan wrongly. */
 export const cutScanBugs = {
   'lose-split-key': {
-    mistake: 'takes a range to begin after the key at which it was split off',
+    mistake: 'assumes that a range begins after the key at which it was split off',
     shows: { under: ['partition', 'kill'], as: ['scans'] },
     part: (map, span) =>
       cutScan(map, span).map(({ partition, from, until }, index) => ({
@@ -33,7 +33,7 @@ export const spanToReadBugs = {
 /** Nodes that look for a key in the wrong range. */
 export const rangeBugs = {
   'overlap-after-split': {
-    mistake: 'takes its ranges after a restart to reach as far as they did before, over new ones',
+    mistake: 'restores the old bounds of its ranges after a restart, so they overlap new ones',
     shows: { under: ['kill'], as: ['scans', 'one-owner-for-a-key', 'ranges-do-not-overlap'] },
     part(map, key, atStart) {
       const before = partitionAt(atStart, key);

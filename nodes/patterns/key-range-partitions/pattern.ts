@@ -8,8 +8,7 @@ import { oldOwnersStop } from '../fixed-partitions/observed.ts';
 import { observedOneOwnerForAKey, observedRangesDoNotOverlap } from './observed.ts';
 
 export const keyRangePartitionsPattern = {
-  description:
-    'keys are in ranges, in their order, which are split when they grow or are in much use',
+  description: 'keys are in ranges, in their order, which are split when they grow or get hot',
   system: 'partitioned-store',
   workload: 'scan',
   nemeses: ['partition', 'kill', 'pause'],

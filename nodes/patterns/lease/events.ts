@@ -14,7 +14,7 @@ export const leaseEvents = {
   },
   'lease-expired': {
     fields: { lease: 'string', token: 'number' },
-    description: 'took a lease for expired, and asked to revoke it',
+    description: 'considered a lease expired, and asked to revoke it',
     shown: 'diagrams',
   },
   // For a user's nodes, whose lines have no exact times.
@@ -25,7 +25,7 @@ export const leaseEvents = {
   },
   'lease-timer-fired': {
     fields: { lease: 'string', clockMs: 'number' },
-    description: 'took a lease for expired, when its monotonic clock showed `clockMs`',
+    description: 'considered a lease expired, when its monotonic clock showed `clockMs`',
     shown: 'evidence',
   },
   // For the programs that take a lease from a lock service.

@@ -35,7 +35,7 @@ export const observedLeasesLastTheirTime = observedInvariant({
         const lastedMs = event.clockMs - timer.clockMs;
         if (lastedMs >= timer.durationMs * shareMin) return undefined;
         return violated(
-          `${event.node} took lease ${event.lease} for expired ${Math.round(lastedMs)} ms after its last renewal, and it lasts ${timer.durationMs} ms`,
+          `${event.node} considered lease ${event.lease} expired ${Math.round(lastedMs)} ms after its last renewal, and it lasts ${timer.durationMs} ms`,
           [timer, event],
         );
       },

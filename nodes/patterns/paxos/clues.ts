@@ -26,7 +26,7 @@ const brokenPromise = clueFinder({
       if (before === undefined || before.ballot <= ballot) continue;
       const hasRestarted = (lastAt(starts, event)?.timeNs ?? 0) > before.timeNs;
       yield clue(
-        `${node} had promised ballot ${before.ballot}, and ${hasRestarted ? 'after a restart' : 'without a restart'} went along with the lower ballot ${ballot}`,
+        `${node} had promised ballot ${before.ballot}, and ${hasRestarted ? 'after a restart' : 'without a restart'} took part in the lower ballot ${ballot}`,
         [before, `promised ballot ${before.ballot}`],
         [event, `promised the lower ballot ${ballot}`],
       );

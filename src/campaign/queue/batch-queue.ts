@@ -81,7 +81,7 @@ async function finishedJobs(queue: Queue, redis: Redis): Promise<Map<string, Bat
     if (size > messageBytesMax) return { failure: 'its result is too large' };
     const [returnValue, failure] = await redis.hmget(queue.toKey(job), ...resultFields);
     if (returnValue) return { returnValue };
-    if (failure?.includes('stalled')) return { failure: 'two workers were lost while on it' };
+    if (failure?.includes('stalled')) return { failure: 'two workers were lost while running it' };
     return { failure: failure ?? 'its result is lost' };
   };
   const sizes = await Promise.all(jobs.map(sizeOf));

@@ -102,7 +102,7 @@ export function parseJobResult(
     const row = checkedRow(each.row, `a row of worker ${worker}`);
     const run = runNumberOf(campaign, row);
     if (run === undefined || !batch.includes(run) || made.has(run))
-      throw dataError(`worker ${worker} sent a row that is not of its batch`);
+      throw dataError(`worker ${worker} sent a row from another batch`);
     made.set(run, { ...each, row: withTrustedReplay(row, campaign, run) });
   }
   return { worker, made };

@@ -66,8 +66,8 @@ test('a run that fails every batch is the only error', async () => {
 test.each([
   [{ returnValue: '{' }, 'is not JSON'],
   [answerWith({ row: null }), 'must be an object'],
-  [answerWith({ row: rowWith({ seed: '2' }) }), 'not of its batch'],
-  [answerWith({ row: rowWith() }, { row: rowWith() }), 'not of its batch'],
+  [answerWith({ row: rowWith({ seed: '2' }) }), 'from another batch'],
+  [answerWith({ row: rowWith() }, { row: rowWith() }), 'from another batch'],
   [answerWith({ row: rowWith(), archive: '*' }), 'a UUID'],
 ])('invalid result %# is an error, not a verdict', async (result, why) => {
   const { rows } = await received(1, () => result);

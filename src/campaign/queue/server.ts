@@ -83,7 +83,9 @@ function monitorConnection(redis: Redis, shown: string, options: ServerOptions):
     isDisconnected = true;
     onNote(`lost the connection to ${shown}; reconnecting`);
     if (awaySecondsMax === undefined) return;
-    const error = environmentError(`the queue at ${shown} has been away for ${awaySecondsMax} s`);
+    const error = environmentError(
+      `the queue at ${shown} has been unreachable for ${awaySecondsMax} s`,
+    );
     timer = setTimeout(() => failed.abort(error), awaySecondsMax * 1000);
   });
   redis.on('ready', () => {
@@ -112,7 +114,7 @@ const hints: readonly (readonly [RegExp, string])[] = [
   [/ECONNREFUSED|ENOTFOUND|EAI_AGAIN/, 'is Redis or Valkey running there?'],
   [
     /EPIPE|ECONNRESET|ETIMEDOUT|closed|no response|SSL|TLS/,
-    'rediss:// is with TLS, redis:// without; it may want --queue-cert',
+    'rediss:// is with TLS, redis:// without; the server may require --queue-cert',
   ],
 ];
 

@@ -109,7 +109,7 @@ function whyUnjudged(plan: Plan, { verdict, summary, checks }: BriefVerdict): st
   if (verdict === 'unknown') return summary;
   // This schedule omits recovery and final reads, so some checks are expected to lack input.
   if (plan.schedule?.calm === false) return undefined;
-  // A run of a schedule is valid even if a check of its workload had nothing to judge.
+  // A run of a schedule is valid even if a check of its workload had no data.
   return checks.find(
     (check) =>
       check.verdict.verdict === 'unknown' &&

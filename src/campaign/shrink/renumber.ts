@@ -11,7 +11,7 @@ import { withOperations, type ScheduledPlan } from './scheduled-plan.ts';
 /** Closes the gaps in the thread numbers, if that lowers the number of clients. */
 export const compactThreads: ShrinkPass = {
   name: 'close-ranks',
-  description: 'numbers the client threads anew, each staying with its node',
+  description: 'renumbers the client threads, keeping their nodes',
   run: (plan, attempt) => {
     const candidate = renumbered(plan);
     return firstFailing(plan, candidate.concurrency < plan.concurrency ? [candidate] : [], attempt);
@@ -27,7 +27,7 @@ const spareSeconds = 5;
  */
 export const tidyUp: ShrinkPass = {
   name: 'tidy-up',
-  description: 'leaves out what the schedule does not need of the plan',
+  description: 'leaves out unused parts of the plan',
   run: (plan, attempt) => {
     const candidate = tidied(plan);
     const isNew = JSON.stringify(candidate) !== JSON.stringify(plan);

@@ -104,7 +104,7 @@ export async function failedVerdict(folder: string): Promise<VerdictFile> {
   const verdict = hasVerdict(folder) ? readVerdict(folder) : await judgeRun(folder);
   if (targetFailureOf(verdict) !== undefined) return verdict;
   throw usageError(
-    `there is nothing to shrink: ${folder} is ${verdict.verdict}, and only an invalid run can be made smaller`,
+    `there is nothing to shrink: ${folder} is ${verdict.verdict}, and only an invalid run can be shrunk`,
     'dsp test --until-fail repeats the test until a run fails',
   );
 }

@@ -17,7 +17,7 @@ const shortenedGapMs = 5;
  */
 export const shorterGaps: ShrinkPass = {
   name: 'shorter-gaps',
-  description: 'lets what follows a pause come sooner',
+  description: 'shortens idle periods',
   async run(plan, attempt) {
     let smallest = plan;
     const gaps = gapsOf(plan)

@@ -23,7 +23,7 @@ test('outside the simulator the test repeats as often as a candidate was tried, 
   expect(testFile(found)).not.toContain('repeats');
   const text = testFile({ ...found, plan: { ...found.plan, runtime: 'process' } });
   expect(text).toContain(', repeats: 2 }');
-  expect(text).toContain('Under --runtime process processes interleave as they will');
+  expect(text).toContain('Under --runtime process processes interleave nondeterministically');
 });
 
 test('a test claims to fail only if its run has failed', () => {

@@ -43,7 +43,7 @@ export function testFile(found: ShrunkFailure): string {
   const runs = rate ? runsNeededAt(rate) : trials;
   const repeats = traitsOf(plan.runtime).isVirtual ? '' : `, repeats: ${runs - 1}`;
   const claim = fails
-    ? 'Found by dsp, and made as small as it could. It fails while the bug is there:'
+    ? 'Found and shrunk by dsp. It fails while the bug is there:'
     : 'The finding did not show again, so a pass does not show that the bug is gone. The last run:';
   return `/**
  * ${comment(title)}
@@ -118,7 +118,7 @@ ${storyOf(entries)
 const chanceLines = (runtime: string, rate: MeasuredRate | undefined): string =>
   rate
     ? ` * ${rateSentences(rate).join('\n * ')}\n *\n`
-    : ` * Under --runtime ${runtime} processes interleave as they will, so it is run several times, and may miss the bug all the same.
+    : ` * Under --runtime ${runtime} processes interleave nondeterministically, so it is run several times, and may still miss the bug.
  *
 `;
 

@@ -33,7 +33,7 @@ export function workLimited(worker: Pick<Worker, 'run'>, limit: WorkLimit): Limi
       units += unitsOf(task.plan);
       if (units > limit.unitsMax || cpuSeconds > limit.cpuSecondsMax) spent.abort();
       if (spent.signal.aborted)
-        return { how: 'stopped', message: 'the limit of work is reached', wallSeconds: 0 };
+        return { how: 'stopped', message: 'the work limit is reached', wallSeconds: 0 };
       const outcome = await worker.run({ ...task, secondsMax: hungSeconds }, signal);
       if (outcome.how === 'judged') cpuSeconds += outcome.cpuSeconds;
       else spent.abort();

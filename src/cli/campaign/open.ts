@@ -268,7 +268,7 @@ export function workersFrom(flags: ParsedFlags, { cells }: Pick<CampaignSpec, 'c
   const flag = hasQueue ? '--queue' : '--workers';
   if (cellWithExternalNodes !== undefined && (hasQueue || workers > 1))
     throw usageError(
-      `${flag}: ${cellWithExternalNodes.plan.system} has nodes that already run, where parallel runs would meet each other's faults`,
+      `${flag}: ${cellWithExternalNodes.plan.system} has nodes that already run, where parallel runs would see each other's faults`,
       `leave ${flag} out`,
     );
   return workers;

@@ -42,7 +42,7 @@ export function originFrom(flags: ParsedFlags, workers: number): OpenOrigin {
 function queueOrigin(flags: ParsedFlags, settings: QueueSettings): OpenOrigin {
   if (flags['workers'] !== undefined)
     throw usageError(
-      '--workers cannot be combined with a queue: this machine makes no runs',
+      '--workers cannot be combined with a queue: this machine executes no runs',
       'give it to dsp worker',
     );
   const { address } = settings;

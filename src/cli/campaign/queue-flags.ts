@@ -10,7 +10,7 @@ const serverFlags = {
     'the Redis or Valkey that hands runs to workers; rediss:// for TLS; the password may be in DSP_QUEUE_PASSWORD [DSP_QUEUE]',
   ),
   'queue-ca': flag('ca.pem', "the certificate of the private CA that signed the server's"),
-  'queue-cert': flag('client.pem', 'the certificate of this client, if the server wants one'),
+  'queue-cert': flag('client.pem', 'the certificate of this client, if the server requires one'),
   'queue-key': flag('client.key', 'the key of that certificate'),
 };
 

@@ -53,7 +53,7 @@ export async function runQueueWorker(flags: ParsedFlags): Promise<number> {
 }
 
 const firstSignalMessage =
-  'interrupted: unfinished runs go back to the queue; once more to stop at once';
+  'interrupted: unfinished runs go back to the queue; press Ctrl-C again to abort';
 
 /**
  * Checks that a plan from the queue may run on this machine (`trustedPlan`). It first drops the

@@ -53,7 +53,7 @@ const huntRow = (
 ];
 
 const otherFindingsLine = ({ bug, nemesis, foundOtherwise }: HuntResult): string =>
-  `${bug} under ${nemesis} was found as ${foundOtherwise.join(', ')}, which it is not known by`;
+  `${bug} under ${nemesis} was found as ${foundOtherwise.join(', ')}, which is not its expected finding`;
 
 const correctSystemsTable = (cells: readonly CellSummary[]): string[] =>
   textTableLines([

@@ -85,7 +85,7 @@ export async function openSelftest(
   const bugCount = new Set(selftest.hunts.map(({ bug }) => bug.id)).size;
   const title = [
     `seed ${settings.seed}`,
-    `${bugCount} bugs, at most ${seeds} seeds under each nemesis; right systems, ${rightSeeds} seeds under each`,
+    `${bugCount} bugs, at most ${seeds} seeds under each nemesis; correct systems, ${rightSeeds} seeds under each`,
     `${settings.nodes} nodes, ${settings.timeLimitSeconds} s, ${runtime}, ${workers} workers`,
   ].join(' · ');
   return { selftest, workers, title, seedsFile };
@@ -156,6 +156,6 @@ const progressLine = (_: unknown, now: SelftestProgress & ProgressSnapshot): str
   [
     `${Math.round(now.elapsedSeconds)} s`,
     `${now.runs} runs`,
-    `${now.huntsDone} of ${now.hunts} hunts over`,
-    `${now.rightDone} of ${now.rightRuns} right runs, ${now.rightFailed} not valid`,
+    `${now.huntsDone} of ${now.hunts} searches done`,
+    `${now.rightDone} of ${now.rightRuns} runs of correct systems, ${now.rightFailed} not valid`,
   ].join(' · ');

@@ -34,7 +34,7 @@ const megabytesDefault = 4096;
 export class Check extends DspCommand {
   static override summary = summaries.check;
   static override description =
-    "A run's folder is judged by the checkers of its workload; a history file by --checker. " +
+    "A run's folder is checked with its workload's checkers, a history file with --checker. " +
     'Exits with the worst status: 1 invalid, 65 unreadable file, 2 unknown, 0 valid.';
   static override examples = [
     'dsp check latest',
@@ -63,7 +63,7 @@ export class Check extends DspCommand {
     model: Flags.string({
       helpValue: 'cas-register',
       summary:
-        'what the history is of: register, cas-register, kv, mutex, counter, set, queue, multi-register or etcd',
+        'the data model: register, cas-register, kv, mutex, counter, set, queue, multi-register or etcd',
     }),
     engine: Flags.string({
       helpValue: 'porcupine',
@@ -92,7 +92,7 @@ export class Check extends DspCommand {
       multiple: true,
       multipleNonGreedy: true,
       helpValue: 'broadcast=add',
-      summary: 'read a function of the history by another name, FROM=TO',
+      summary: 'rename a function of the history, FROM=TO',
     }),
     independent: Flags.boolean({
       allowNo: true,

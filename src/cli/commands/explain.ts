@@ -11,7 +11,7 @@ const columnsMax = 100;
 export class Explain extends DspCommand {
   static override summary = summaries.explain;
   static override description =
-    'It says what the name means, what to do about it, and which page of the manual has more. ' +
+    'Prints what the name means, what to do about it, and its page in the manual. ' +
     'It loads no configuration, so it does not know the names of your custom faults, rules and checkers.';
   static override examples = [
     'dsp explain kill:leader',

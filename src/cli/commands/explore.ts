@@ -56,7 +56,7 @@ const sharedSettings: Partial<
 export class Explore extends DspCommand {
   static override summary = summaries.explore;
   static override description =
-    'Two requests at once must end like one after the other, and a request that meets a failure must take effect once or not at all. ' +
+    'Two concurrent requests must end as if they ran serially, and a request that hits a failure must take effect once or not at all. ' +
     "The requests are those that COMMAND sends to BASE_URL, those of a HAR file, or a workload's actions. Needs a database that dsp starts. " +
     "The nemesis, timeLimit, rate, concurrency and runtime: 'sim' of the configuration do not apply. Exits as dsp test does.";
   static override usage = 'explore [FLAGS] [-- COMMAND...]';

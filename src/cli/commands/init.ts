@@ -22,7 +22,7 @@ export class Init extends DspCommand {
   static override description =
     'Looks at package.json, .env, Dockerfile, Compose file and Procfile for name, command, image, ports and environment, at the tests for traffic to record, and at the OpenAPI file for the actions of a service. ' +
     'Runs nothing but a SCRIPT that starts a cluster: that runs once in a sandbox, and its servers become the nodes. ' +
-    'Never writes over a file that is there. If it is in doubt whether the project is a service or a cluster, it asks on a terminal, and otherwise needs --kind. It also asks which service clients use. What it cannot find is marked FILL IN. A cluster gets a stock client, as for etcd, ' +
+    'Never overwrites a file. If it is unclear whether the project is a service or a cluster, it asks on a terminal, and otherwise needs --kind. It also asks which service clients use. What it cannot find is marked FILL IN. A cluster gets a stock client, as for etcd, ' +
     'Redis or Kafka, or else a short one to finish, and guesses are marked GUESS. Beside a package.json without "type": "module" the file is called dsp.config.mts.';
   static override examples = [
     'dsp init',

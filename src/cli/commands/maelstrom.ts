@@ -33,7 +33,7 @@ const dspFlags = {
   pattern: Flags.string({
     ...dspGroup,
     helpValue: 'generation-clock',
-    summary: "judge this pattern's invariants from the JSON events on stderr",
+    summary: "check this pattern's invariants from the JSON events on stderr",
   }),
   seeds: Flags.string({ ...dspGroup, helpValue: '100', summary: 'with campaign: how many seeds' }),
   workers: Flags.string({

@@ -18,7 +18,7 @@ export class Show extends DspCommand {
   static override flags = {
     json: Flags.boolean({ summary: 'print the verdict file' }),
     short: Flags.boolean({
-      summary: 'print only the one screen with which the run ended',
+      summary: 'print only the one-screen summary',
       exclusive: ['json'],
     }),
     out: outFlag,

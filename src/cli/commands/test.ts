@@ -72,7 +72,7 @@ export class Test extends DspCommand {
     })(),
     'budget-seconds': budgetFlag,
     'keep-going': Flags.boolean({
-      summary: 'continue a sweep after a violation, on a fresh cluster if need be',
+      summary: 'continue a sweep after a violation, on a fresh cluster if necessary',
     }),
     shard: Flags.string({
       helpValue: '2/4',

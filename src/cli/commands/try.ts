@@ -34,7 +34,7 @@ const settings: readonly ConfigKey[] = [
 export class Try extends DspCommand {
   static override summary = summaries.try;
   static override description =
-    'Starts the nodes, makes each call, cuts a node off and restarts it, and lists the faults that this host cannot inject. ' +
+    'Starts the nodes, makes each call, isolates a node and restarts it, and lists the faults that this host cannot inject. ' +
     'It gives no verdict about the system. Exits with 0 if the configuration runs, and with 64 or 69 if there is something to fix.';
   static override usage = 'try [FLAGS]';
   static override examples = ['dsp try', 'dsp try --runtime docker'];

@@ -25,7 +25,7 @@ export const probeDatabases: DoctorProbe = async () => {
     return warning(`${refused.name}: ${refused.why}`, "install Debian's or conda-forge's build");
   try {
     if (!(await sleepsInVirtualTime()))
-      return warning('a trial program did not take turns', 'use --runtime process or docker');
+      return warning('a test program could not be stepped', 'use --runtime process or docker');
   } catch (error) {
     if (!(error instanceof DspError)) throw error;
     return { status: 'warn', description: error.message, remedy: error.hint ?? '' };

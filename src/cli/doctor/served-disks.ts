@@ -13,7 +13,7 @@ export const probeServedDisks: DoctorProbe = async () => {
     return {
       status: 'warn',
       unavailableIn: ['process', 'docker'],
-      description: `${why}; needed for faults of servers' disks`,
+      description: `${why}; needed for disk faults on servers`,
       remedy: 'run dsp as root, or through dsp container',
     };
   const whyProcessesOnly = await noDisksInContainers();
@@ -26,7 +26,7 @@ export const probeServedDisks: DoctorProbe = async () => {
       remedy: 'install perl, on x64 or arm64',
       ...limits,
     };
-  const description = 'power failures and bad disks of any server, by /dev/fuse';
+  const description = 'power loss and disk faults for any server, through /dev/fuse';
   return {
     status: 'ok',
     ...limits,

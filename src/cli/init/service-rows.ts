@@ -44,7 +44,7 @@ export function serviceSteps({ api, traffic }: ProjectSurvey): readonly InitRow[
     ['next', 'check what is marked FILL IN', guide],
     ['next', 'npx dsp explore', 'tries races and failed statements; needs no invariant'],
     recordStep,
-    ['next', 'fill in once or invariants', 'optional: for the rules of your business'],
+    ['next', 'fill in once or invariants', 'optional: for your business invariants'],
     ['next', 'npx dsp test --nemesis none', 'whether every action can succeed'],
     ['next', 'npx dsp test', 'whether it keeps its promises under faults'],
   ];

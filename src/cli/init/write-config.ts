@@ -22,7 +22,7 @@ export function writeConfig(folder: string, surveyed: ProjectSurvey): readonly s
   const text = system ? composeScaffold(surveyed, system) : serviceScaffold(surveyed);
   if (system === undefined || !needsSecondFile(system)) return [writeNew(path, text)];
   const secondPath = join(folder, jobsFileBeside(system.compose.file));
-  if (existsSync(secondPath)) throw alreadyExists(secondPath, 'remove it to have it written again');
+  if (existsSync(secondPath)) throw alreadyExists(secondPath, 'remove it to generate it again');
   const secondText = secondFileText(surveyed, system);
   return [writeNew(path, text), writeNew(secondPath, secondText)];
 }

@@ -29,7 +29,7 @@ export function checkerOf(
   const { workload, check: index, name } = reference;
   return {
     name,
-    description: 'a checker of a user’s own',
+    description: 'a custom checker',
     async check(input, budget, found) {
       const byName = typeof workloads === 'function' ? await workloads() : workloads;
       const customChecker = byName[workload]?.ownCheckers?.get(index);

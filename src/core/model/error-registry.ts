@@ -25,8 +25,7 @@ interface ErrorInfo {
 export const errorRegistry = {
   'not-connected': {
     definite: true,
-    description:
-      'no connection, or no welcome on it in time; a client sends nothing before the welcome',
+    description: 'the connection or its handshake failed, so the request was never sent',
   },
   'not-sent': {
     definite: true,
@@ -39,15 +38,15 @@ export const errorRegistry = {
   },
   'no-leader': {
     definite: true,
-    description: 'the node knew no leader to pass the request to, and kept nothing of it',
+    description: 'the node knew no leader to forward the request to, and dropped it',
   },
   'leader-unreachable': {
     definite: true,
-    description: 'the node had no open connection to the leader, so the request was not passed on',
+    description: 'the node had no open connection to the leader, so the request was not forwarded',
   },
   'not-leader': {
     definite: true,
-    description: 'the only node that was asked to propose it did not lead, and proposed nothing',
+    description: 'the only node that got the request was not the leader, and proposed nothing',
   },
   'no-quorum': {
     definite: true,
@@ -65,7 +64,8 @@ export const errorRegistry = {
   },
   'partition-moving': {
     definite: true,
-    description: 'the partition of a key has no owner that takes work on it now; nothing was done',
+    description:
+      'the partition of a key has no owner that currently accepts work; nothing was done',
   },
   'queue-full': {
     definite: true,
@@ -95,11 +95,11 @@ export const errorRegistry = {
   },
   'snapshot-in-future': {
     definite: true,
-    description: 'the time of the snapshot is still to come',
+    description: "the snapshot's time is in the future",
   },
   'snapshot-discarded': {
     definite: true,
-    description: 'the snapshot is of a time whose versions are no longer kept',
+    description: "the versions at the snapshot's time are no longer kept",
   },
   'read-unanswered': {
     definite: true,
@@ -116,7 +116,7 @@ export const errorRegistry = {
   'leader-changed': {
     definite: false,
     description:
-      'the leader changed while the request was under way; the one before may have spread it',
+      'the leader changed while the request was in flight; the old leader may have replicated it',
   },
   'node-failed': {
     definite: false,

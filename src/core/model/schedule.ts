@@ -58,7 +58,7 @@ export function scheduleOf(entries: Iterable<Entry>, concurrency: number): Sched
     });
     if (operations.length > operationsMax)
       throw usageError(
-        `the run has more than ${operationsMax} operations, too many to make it again one by one`,
+        `the run has more than ${operationsMax} operations, too many to replay individually`,
         'dsp test with its seed draws the same operations and faults',
       );
   }

@@ -133,7 +133,7 @@ export const couchdb: Product = {
     {
       promise: { reads: 'eventual' },
       source: 'https://docs.couchdb.org/en/stable/cluster/theory.html',
-      remark: 'A node without a quorum goes on serving reads and writes.',
+      remark: 'A node without a quorum keeps serving reads and writes.',
     },
     {
       promise: { partitions: 'may-lose-writes' },
@@ -165,7 +165,7 @@ export const elasticsearch: Product = {
       promise: { reads: 'eventual' },
       source:
         'https://www.elastic.co/docs/deploy-manage/distributed-architecture/reading-and-writing-documents',
-      remark: 'An isolated primary goes on serving reads.',
+      remark: 'An isolated primary keeps serving reads.',
     },
   ],
   variants: [{ title: 'OpenSearch', images: 'opensearch' }],

@@ -30,7 +30,7 @@ export const calm: PromiseDefinition<CalmBounds> = {
     const result = checks.find(({ checker }) => checker === 'calm');
     const judged = result?.figures?.['boundsJudgedMax'] ?? 0;
     if (judged >= Object.keys(bounds).length) return undefined;
-    return `not every bound was judged${result ? `: ${result.summary}` : ''}`;
+    return `not every bound was checked${result ? `: ${result.summary}` : ''}`;
   },
   isTestedBy: ({ kind }) => kind === 'calm',
 

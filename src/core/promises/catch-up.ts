@@ -4,7 +4,7 @@ import { stopsProgress } from './progress.ts';
 import { isBoolean } from './values.ts';
 
 export const catchUp: PromiseDefinition<boolean> = {
-  what: 'A replica that is behind goes on applying, until it has caught up',
+  what: 'A lagging replica keeps applying entries until it has caught up',
   values: '`true`, `false`',
   assumed: '`true` with the pattern `high-water-mark`',
   needs: 'a `status` that returns `state.index` or `highWaterMark`',

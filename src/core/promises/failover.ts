@@ -9,7 +9,7 @@ export const failover: PromiseDefinition<NonNullable<Promises['failover']>> = {
   what: 'When a leader is killed, paused or cut off, another node takes over in time',
   values: '`true` (within 90 s), `{ seconds: 30 }`, `false`',
   assumed:
-    '`true` with the pattern `leader-and-followers` and three nodes; otherwise awaited, but not demanded',
+    '`true` with the pattern `leader-and-followers` and three nodes; otherwise awaited, but not required',
   needs: 'at least three nodes, and a step that sees a leader replaced',
   untested: 'no step saw a leader replaced',
 

@@ -10,7 +10,7 @@ import { isStaleRead } from './reads.ts';
 const servedDisks = 'disks that dsp can serve, which `dsp doctor` checks';
 
 export const survivesSentences: PromiseSentences = {
-  what: 'The system copes with these [faults of disks](docs/guides/disks.md#what-a-system-must-survive), besides a failed write or sync and a full disk',
+  what: 'The system copes with these [disk faults](docs/guides/disks.md#what-a-system-must-survive), besides a failed write or sync and a full disk',
   values:
     "a list of `'io-error'`, `'hung-disk'`, `'flipped-bit'`, `'truncated-file'`, `'removed-file'` and `'empty-disk'`",
   assumed: 'none',
@@ -81,17 +81,17 @@ export const survivedFaults: Readonly<Record<SurvivableFault, PromiseDefinition<
   },
   'flipped-bit': damage(
     'flipped-bit',
-    'A node with a flipped bit in a file serves no wrong data, and spreads no loss',
+    'A node with a flipped bit in a file serves no wrong data, and causes no data loss on other nodes',
     'real nodes that dsp starts',
   ),
   'truncated-file': damage(
     'truncated-file',
-    'A node with a truncated file serves no wrong data, and spreads no loss',
+    'A node with a truncated file serves no wrong data, and causes no data loss on other nodes',
     'three replicas',
   ),
   'removed-file': damage(
     'removed-file',
-    'A node with a missing file serves no wrong data, and spreads no loss',
+    'A node with a missing file serves no wrong data, and causes no data loss on other nodes',
     'three replicas',
   ),
   'empty-disk': damage(

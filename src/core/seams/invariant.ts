@@ -1,7 +1,7 @@
 /**
  * An invariant: one claim about how nodes interact, judged from their traces.
  *
- * It holds, or it is violated by specific events, or the trace had nothing to judge. The last is
+ * It holds, or it is violated by specific events, or the trace had no data. The last is
  * `vacuous` and makes the verdict unknown: an invariant without any relevant event has not been
  * tested.
  */

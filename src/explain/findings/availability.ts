@@ -43,7 +43,7 @@ export const recoveryFindings: FindingGroup = {
     },
     'never-idle': {
       what: 'Without any load, the nodes sent more messages than `calm.idleMessagesPerSecondMax`',
-      next: 'Look for messages that are resent for ever, or raise the bound.',
+      next: 'Look for messages that are resent forever, or raise the bound.',
       page: 'docs/reference/availability.md#a-calm-cluster',
     },
     'first-reads-differ': {
@@ -52,7 +52,7 @@ export const recoveryFindings: FindingGroup = {
       page: 'docs/reference/availability.md#a-calm-cluster',
     },
     unavailable: {
-      what: 'Fewer operations succeeded than the Maelstrom workload demands',
+      what: 'Fewer operations succeeded than the Maelstrom workload requires',
       next: 'Read the errors that the finding counts.',
       page: 'docs/guides/maelstrom.md',
     },
@@ -63,7 +63,7 @@ export const recoveryFindings: FindingGroup = {
       page: 'docs/reference/sweep-steps.md#how-long-a-step-waits',
     },
     'clients-stay-at-followers': {
-      what: 'Some clients never succeeded, because they kept asking followers',
+      what: 'Some clients never succeeded, because they kept sending requests to followers',
       effect: 'warning',
       next: 'Let the client throw `not-leader`, so that dsp tries another node.',
     },
@@ -97,7 +97,7 @@ export const auditFindings: FindingGroup = {
   source: 'the audit',
   effect: 'liveness',
   next: 'Read the logs of the nodes in `dsp open`. If the system is only slow, raise `--recovery-bound-seconds`.',
-  page: 'docs/reference/sweep-steps.md#rules-of-the-audit',
+  page: 'docs/reference/sweep-steps.md#what-the-audit-checks',
   types: {
     'unreadable-key': 'No node serves a key, while other keys can be read',
     'unwritable-key': 'Every write to a key fails',
@@ -132,24 +132,24 @@ export const clusterFindings: FindingGroup = {
       next: 'Read the logs of the other nodes in `dsp open`. If the system needs longer, or never fails over, declare `failover`.',
     },
     'replica-stuck':
-      'A replica was behind after a step and did not move on, which breaks the promise `catchUp`',
+      'A replica lagged after a step and made no progress, which breaks the promise `catchUp`',
     'snapshot-loop': {
-      what: 'A healed replica went on installing one snapshot after another, which breaks the promise `catchUp`',
+      what: 'A healed replica kept installing snapshots, which breaks the promise `catchUp`',
       next: "Read the replica's log in `dsp open`, and look for the reason why it rejects the entries that follow a snapshot.",
       page: backToNormal,
     },
     'election-loop': {
-      what: 'A healed cluster went on electing one leader after another',
+      what: 'A healed cluster kept electing new leaders',
       next: 'Read the logs of the nodes in `dsp open`, and look for the node that begins each election.',
       page: backToNormal,
     },
     'restart-loop': {
-      what: 'A node of a healed cluster went on crashing, and its restart policy brought it back each time',
+      what: 'A node of a healed cluster kept crashing, and its restart policy brought it back each time',
       next: "Read the node's log in `dsp open`.",
       page: backToNormal,
     },
     'repeating-event': {
-      what: 'A healed node went on logging a declared event far more often than in the `calm` step',
+      what: 'A healed node kept logging a declared event far more often than in the `calm` step',
       effect: 'warning',
       page: backToNormal,
     },
@@ -165,7 +165,7 @@ export const clusterFindings: FindingGroup = {
     'members-differ': {
       what: "A node's list of members differed from the leader's for the whole recovery bound, while writes were accepted",
       effect: 'graded',
-      next: 'Check that a change of members survives a restart, and is rolled back with the log.',
+      next: 'Check that a membership change survives a restart, and is rolled back with the log.',
       page: 'docs/reference/sweep-steps.md#changes-of-members',
     },
     'broken-first-start': {
@@ -211,7 +211,7 @@ export const gapFindings: FindingGroup = {
       what: 'After a step, the audit could not read some keys, so it may have missed their loss',
       effect: 'warning',
       next: 'Read the errors of those reads in `dsp open`.',
-      page: 'docs/reference/sweep-steps.md#rules-of-the-audit',
+      page: 'docs/reference/sweep-steps.md#what-the-audit-checks',
     },
     'keys-not-read': {
       what: 'The time ran out before the final reads had read every key',
@@ -229,12 +229,12 @@ export const gapFindings: FindingGroup = {
       page: 'docs/reference/faults.md#when-a-fault-counts',
     },
     'no-failover': {
-      what: 'The leader was out of reach, but led before and after, so no change of leader was tested',
+      what: 'The leader was unreachable, but kept its leadership, so no change of leader was tested',
       next: 'Make faults outlast an election, with `--fault-seconds`.',
       page: 'docs/reference/faults.md#when-a-fault-counts',
     },
     'missed-datagrams': {
-      what: 'A fault of the network may have let UDP datagrams through',
+      what: 'A network fault may have let UDP datagrams through',
       page: 'docs/reference/faults.md#datagrams',
     },
     'undeclared-port': {
@@ -265,7 +265,7 @@ export const gapFindings: FindingGroup = {
       page: 'docs/reference/systems.md',
     },
     'malformed-history': {
-      what: 'The history file has entries that do not fit together',
+      what: 'The history file has inconsistent entries',
       next: 'Fix the program that wrote the file, at the entries that the note names.',
       page: 'docs/reference/histories.md#malformed-files',
     },

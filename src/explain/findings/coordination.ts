@@ -60,7 +60,7 @@ export const watchFindings: FindingGroup = {
       page: 'docs/reference/checkers.md#revisions',
     },
     'no-progress': {
-      what: 'No progress notification was judged, so their order was not tested',
+      what: 'No progress notification was checked, so their order was not tested',
       effect: 'note',
       next: 'Check that the client offers `read-progress`, or raise `--time-limit`.',
       page: 'docs/reference/checkers.md#revisions',

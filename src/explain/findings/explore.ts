@@ -14,21 +14,20 @@ export const raceFindings: FindingGroup = {
       'One request wrote back the old value of a column that the other had changed',
     'wrong-value':
       'A value is one that neither serial order gives, or a total disagrees with its rows',
-    'both-accepted': 'Both requests succeeded, although one after the other the second is refused',
-    'write-skew':
-      'Both requests changed rows, although one after the other the second has no effect',
+    'both-accepted': 'Both requests succeeded, although in a serial run the second is refused',
+    'write-skew': 'Both requests changed rows, although in a serial run the second has no effect',
     'destroyed-rows': 'The race deleted rows that both serial orders keep',
-    'duplicate-rows': 'Both requests added rows, where one after the other they leave fewer',
+    'duplicate-rows': 'Both requests added rows, where a serial run leaves fewer',
     'leftover-rows': 'The race left rows that neither serial order leaves',
     'duplicate-value':
-      'Two new rows got the same value, such as a number, which differs one after the other',
+      'Two new rows got the same value, such as a number, which differs in a serial run',
     'stale-callback': {
       what: 'Of two callbacks, the older event won because it arrived last',
       next: "Compare the events' versions or times before you apply one.",
     },
     'broken-afterwards': 'The race left rows that make each later request of some kind fail',
     'not-serializable': {
-      what: 'The rows end as in neither serial order, in a way that dsp cannot call damage',
+      what: 'The rows end as in neither serial order, but dsp cannot tell whether that is harmful',
       effect: 'warning',
     },
     'loser-left-changes': {
@@ -130,7 +129,7 @@ export const untestedFindings: FindingGroup = {
       next: 'Create the data that it needs in `prepare`, or raise your rate limits.',
     },
     unsettled: {
-      what: 'The work that follows a response did not come to rest',
+      what: 'The work that follows a response did not settle',
       next: 'Check `explore.settled`, or raise `--operation-timeout-ms`.',
     },
     'background-work': {

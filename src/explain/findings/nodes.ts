@@ -9,7 +9,7 @@ export const nodeFindings: FindingGroup = {
   types: {
     'unexpected-exit': 'A node exited although no fault stopped it',
     'crash-loop': {
-      what: 'A node exited again and again',
+      what: 'A node exited repeatedly',
       effect: 'graded',
     },
     'restarted-exit': {
@@ -87,7 +87,8 @@ export const eventFindings: FindingGroup = {
       next: 'Let dsp start the nodes.',
       page: 'docs/guides/your-own-system.md#events-that-a-run-should-reach',
     },
-    'events-missed': "dsp could not read some of the nodes' events, so invariants judged less",
+    'events-missed':
+      "dsp could not read some of the nodes' events, so the invariants had less data",
     'malformed-event': {
       what: 'A line matched an event, but its fields could not be read',
       effect: 'unknown',
@@ -101,7 +102,7 @@ export const eventFindings: FindingGroup = {
     },
     'invariant-not-judged': {
       what: 'An invariant of a declared pattern needs exact times, which no log or status has',
-      next: "Nothing: only dsp's demo systems can be judged by it.",
+      next: "Nothing: it can be checked only on dsp's demo systems.",
     },
   },
 };

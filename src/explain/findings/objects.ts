@@ -24,14 +24,14 @@ export const registerFindings: FindingGroup = {
     'unwritten-value': 'A read returned a value that had not been written',
     'read-your-writes': 'A client did not see its own earlier write',
     'monotonic-reads': 'A client read an older value after a newer one',
-    'monotonic-writes': 'The writes of one client took effect in another order than it made them',
+    'monotonic-writes': 'The writes of one client took effect out of order',
     'writes-follow-reads': 'A write took effect before a value that its client had already read',
     'session-guarantees': 'No order of versions satisfies several guarantees of a session together',
     'circular-versions':
       'No order of versions explains the results, even without any guarantee of a session',
     'causally-stale-read':
       'A client read a value although the write that replaced it is among the causes of the read',
-    'causal-cycle': 'Operations or transactions cause each other in a circle',
+    'causal-cycle': 'Operations or transactions form a causal cycle',
     'timestamp-before-cause':
       'A write has no higher timestamp than a write that its client had already seen or made',
     'not-sequential': "No single order explains all results and respects each client's order",
@@ -51,7 +51,7 @@ export const registerFindings: FindingGroup = {
       page: 'docs/reference/checkers.md#linearizability',
     },
     'read-of-nil': {
-      what: 'The violation involves a read of nil, which dsp takes for an empty register',
+      what: 'The violation involves a read of nil, which dsp treats as an empty register',
       effect: 'note',
       next: 'If nil may match any value, as in Knossos, check with `--option nilMatchesAny=true`.',
       page: 'docs/reference/checkers.md#options-of-linearizable',
@@ -66,7 +66,7 @@ export const collectionFindings: FindingGroup = {
   page: 'docs/reference/checkers.md#checkers-of-collections',
   types: {
     'lost-element':
-      'An acknowledged element disappeared from a set for good, or never came out of its queue',
+      'An acknowledged element disappeared from a set for good, or was never dequeued',
     'unexpected-element': 'An element was read or delivered that had not been added',
     'duplicated-element':
       'A read names an element twice, or a queue delivered it more often than it promises',
@@ -83,7 +83,7 @@ export const collectionFindings: FindingGroup = {
     },
     'duplicate-id': 'An id was generated twice',
     'wrong-echo': 'A response does not have the value of its request',
-    'wrong-total': 'A read of all accounts has another total than the bank began with',
+    'wrong-total': 'A read of all accounts has a different total than the initial one',
     'wrong-accounts': 'Two reads of the bank disagree on which accounts hold money',
     'negative-balance': 'A read shows an overdrawn account',
     'never-read': {

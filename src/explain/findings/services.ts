@@ -32,7 +32,7 @@ export const actionFindings: FindingGroup = {
       next: 'Assert on the value, or return nothing.',
     },
     'not-inspected': {
-      what: 'A check cannot read some nodes, so it asks only the others',
+      what: 'A check cannot read some nodes, so it reads only the others',
       effect: 'warning',
       next: 'Nothing, if those nodes are not meant to offer what it reads.',
     },
@@ -113,7 +113,7 @@ export const effectNoteFindings: FindingGroup = {
       next: "Send each action's `id` in a field that the service stores.",
     },
     assumed: {
-      what: 'dsp took an effect as dispensable or repeatable, because of its name',
+      what: 'dsp treated an effect as optional or repeatable, because of its name',
       effect: 'note',
       next: 'If that is wrong, declare its intent in `effects`.',
       page: 'docs/guides/intent.md',

@@ -50,7 +50,7 @@ export function explainComposed(id: string): Explanation | undefined {
   return {
     name: id,
     kind: 'step',
-    what: 'A node is put into a situation and hit by a fault, and the ending denies it the repair by its peers',
+    what: 'A node is put into a situation and hit by a fault, and the ending keeps its peers from repairing it',
     facts: [
       ...facts,
       ...optionalFact('role', rest.slice(0, -1).join(':')),

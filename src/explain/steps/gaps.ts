@@ -6,7 +6,7 @@ const descriptions: Readonly<Record<string, readonly [what: string, next: string
     audit: [
       'Old keys were not read back after each step, because the workload has no read for that',
       'Use a workload that reads single keys, or give yours a `finalRead`.',
-      'docs/reference/sweep-steps.md#rules-of-the-audit',
+      'docs/reference/sweep-steps.md#what-the-audit-checks',
     ],
     'crash-point': [
       'A crash point is the moment just before or after one kind of call to one kind of file. A sweep tries the likeliest, and none if dsp cannot serve the disks or no node wrote to one',
@@ -19,7 +19,7 @@ const descriptions: Readonly<Record<string, readonly [what: string, next: string
       'docs/reference/disks.md#what-a-power-loss-leaves',
     ],
     'outside-state': [
-      'A write survived although it was on none of the disks, so no power loss could have lost one',
+      'A write survived although it was on none of the disks, so a power loss could not have lost any',
       'Keep all data in `dataFolder`, including logs of writes and backups that a node restores automatically.',
       'docs/reference/disks.md#data-outside-the-disks',
     ],
@@ -44,7 +44,7 @@ const descriptions: Readonly<Record<string, readonly [what: string, next: string
       'docs/reference/faults.md#disk-faults',
     ],
     'copied-folders': [
-      'A mounted folder of the project is copied, and gets no faults of disks',
+      'A mounted folder of the project is copied, and gets no disk faults',
       'If a node keeps data there, mount a named volume.',
       'docs/reference/disks.md',
     ],

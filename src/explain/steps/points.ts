@@ -24,7 +24,7 @@ export const pointFaults = {
   },
   hold: {
     id: 'hold-sync:FILES',
-    what: 'A node hangs in CALL, while clients go on',
+    what: 'A node hangs in CALL, while the load continues',
     page: 'docs/reference/disks.md#failed-and-hung-calls',
   },
 };

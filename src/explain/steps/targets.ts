@@ -3,7 +3,7 @@ import { partitionShapes } from '../../../nemeses/partition-shapes.ts';
 
 const targets = new Map([
   ['leader', 'the node that `status` names as the leader'],
-  ['follower', 'a node that does not lead'],
+  ['follower', 'a follower'],
   ['one', 'one node'],
   ['minority', 'fewer than half of the nodes'],
   ['majority', 'more than half of the nodes'],

@@ -33,8 +33,8 @@ export function checkLists(report: Report, buttons: readonly HTMLElement[]): HTM
   return [
     ...(shown.length === 0 ? [] : [list(shown)]),
     ...collapsed(passed, 'passed', 'passed without findings', checks.length === 1),
-    // Checks that had nothing to judge may be the reason for an unknown verdict.
-    ...collapsed(idle, 'idle', 'had nothing to judge', verdict.word === 'unknown'),
+    // Checks that had no data may be the reason for an unknown verdict.
+    ...collapsed(idle, 'idle', 'had no data', verdict.word === 'unknown'),
   ];
 }
 

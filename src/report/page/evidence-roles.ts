@@ -51,7 +51,7 @@ export function evidenceRole(
   if (checker === 'total-queue' && type === 'duplicated-element')
     return [culprit('first time'), wrong('again')][rank];
   if (checker === 'total-queue' && type === 'lost-element')
-    return rank === 0 ? wrong('empty') : culprit('never came out');
+    return rank === 0 ? wrong('empty') : culprit('never dequeued');
   return rolesByType.get(type)?.[rank];
 }
 

@@ -50,7 +50,7 @@ const pageOf = ({ name, page }: ReportPattern): HTMLElement =>
         'p',
         { class: 'hint' },
         name === userRules
-          ? `Rules are explained in ${patternPagePath(name)} in the package dsp-harness.`
+          ? `Invariants are explained in ${patternPagePath(name)} in the package dsp-harness.`
           : `The whole page is ${patternPagePath(name)} in the package dsp-harness. Its timings and details are those of dsp’s demo.`,
       ),
     ),

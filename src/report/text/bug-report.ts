@@ -97,7 +97,7 @@ function patternNotes({ verdict }: JudgedRun, { type, summary }: Finding): strin
   if (pattern === undefined) return [];
   return [
     markdownLine(
-      `This breaks the rule "${type}", which ${patternPagePath(pattern)} of dsp-harness explains.`,
+      `This breaks the invariant "${type}", which ${patternPagePath(pattern)} of dsp-harness explains.`,
     ),
   ];
 }

@@ -88,7 +88,7 @@ export function eventLines(finding: Finding): string[] {
 /** For files that are read on another machine, where a path of this one would lead nowhere. */
 export const pageReference = (pattern: string): string =>
   pattern === userRules
-    ? `Rules are explained in ${patternPagePath(pattern)} of dsp-harness.`
+    ? `Invariants are explained in ${patternPagePath(pattern)} of dsp-harness.`
     : `The pattern is explained in ${runFiles.report}#pattern-${pattern}, and in ${patternPagePath(pattern)} of dsp-harness.`;
 
 export function patternsMarkdown(checks: readonly CheckResult[]): string[] {

@@ -23,7 +23,7 @@ export function suggestedLogs(
     const name = mappingFor(readNodeLogs(runFolder).filter(({ node }) => node === nodes[0]));
     if (name === undefined) return [];
     const owner = roles.length === 1 ? 'the system' : `the role ${role}`;
-    return `dsp can judge the elections in the log of ${nodes[0]}: add \`logs: '${name}'\` to ${owner}`;
+    return `dsp can check the elections in the log of ${nodes[0]}: add \`logs: '${name}'\` to ${owner}`;
   });
 }
 

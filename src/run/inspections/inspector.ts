@@ -128,7 +128,10 @@ export class Inspector {
       // inspected from now on.
       if (result.state === 'unread' && result.heldAt !== undefined) {
         check.nodes = result.heldAt;
-        check.warn('not-inspected', `${result.problem}, so it asks only ${check.nodes.join(', ')}`);
+        check.warn(
+          'not-inspected',
+          `${result.problem}, so it reads only ${check.nodes.join(', ')}`,
+        );
         continue;
       }
       const when = result.state === 'mistaken' ? '' : 'before any load or fault, ';

@@ -227,9 +227,9 @@ describe('timeouts', () => {
       limits: { abandonedCallsMax: 5 },
     });
     const interpreted = clock.until(interpreter.interpret(constant(read)));
-    await expect(interpreted).rejects.toThrow(/6 operations were given up/);
+    await expect(interpreted).rejects.toThrow(/6 operations were abandoned/);
     expect(entries).toHaveLength(12);
-    await expect(interpreter.interpret(once(read))).rejects.toThrow(/given up/);
+    await expect(interpreter.interpret(once(read))).rejects.toThrow(/abandoned/);
   });
 
   test('calls that return when their signal aborts are not counted', async () => {
@@ -246,7 +246,7 @@ describe('timeouts', () => {
 test('clients that answer without end while the clock stands still end the run as an error of the harness', async () => {
   const { clock, interpreter } = world({ respond: inOrder([]), limits: { turnsPerMomentMax: 10 } });
   const interpreted = clock.until(interpreter.interpret(timeLimit(1, constant(read))));
-  await expect(interpreted).rejects.toThrow('while the clock stands still');
+  await expect(interpreted).rejects.toThrow('while the clock does not advance');
 });
 
 describe('a thread that loses one client after another', () => {

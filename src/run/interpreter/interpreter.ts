@@ -308,7 +308,7 @@ class EventDrivenInterpreter implements Interpreter {
     this.#lastTurn = { atNs, count: atNs === this.#lastTurn.atNs ? this.#lastTurn.count + 1 : 1 };
     if (this.#lastTurn.count > this.#limits.turnsPerMomentMax)
       throw harnessError(
-        'operations end and begin without end while the clock stands still',
+        'operations keep completing while the clock does not advance',
         'a client that returns at once, without its node, must wait briefly between operations',
       );
     this.#yielding = true;

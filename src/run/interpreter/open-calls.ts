@@ -108,7 +108,7 @@ export class OpenCalls {
     if (this.#abandoned > abandonedMax)
       this.#options.failed(
         harnessError(
-          `${this.#abandoned} operations were given up and their calls never returned (the limit is ${abandonedMax})`,
+          `${this.#abandoned} operations were abandoned and their calls never returned (the limit is ${abandonedMax})`,
           'the client of this workload must end its calls when their signal aborts or it is closed',
         ),
       );

@@ -62,7 +62,7 @@ function silentLinks(links: Links, timeoutMs: number): () => Promise<Error | und
     if (silent.length === 0) return undefined;
     const more = silent.length > listedMax ? ` and ${silent.length - listedMax} more` : '';
     return environmentError(
-      `no probe of ${silent.slice(0, listedMax).map(linkName).join(', ')}${more} got a response within ${timeoutMs} ms, so no fault of a link could be proved`,
+      `no probe of ${silent.slice(0, listedMax).map(linkName).join(', ')}${more} got a response within ${timeoutMs} ms, so no network fault could be confirmed`,
       "a firewall of this host may drop the run's packets; see also toxiproxy.log in the run's folder",
     );
   };

@@ -53,6 +53,6 @@ export function unusedDatabasesCheck(marks: readonly Entry[]): CheckResult[] {
   const roles = fields(marks.find(({ f }) => f === mark)?.value)['roles'];
   if (!Array.isArray(roles)) return [];
   const names = roles.join(' or ');
-  const summary = `no role connected to ${names} by the end of the first trial, so the load was not started: the service may be using another database; check that its settings have ${names} as the host`;
+  const summary = `no role connected to ${names} by the end of the smoke test, so the load was not started: the service may be using another database; check that its settings have ${names} as the host`;
   return [{ checker: mark, verdict: unknown('assumption-broken'), findings: [], summary }];
 }

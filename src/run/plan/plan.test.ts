@@ -48,7 +48,9 @@ describe('a plan', () => {
 
   test('runs with older rules, and not with newer ones', () => {
     expect(() => checkPlan({ ...plan({}), rules: 1 }, all)).not.toThrow();
-    expect(() => checkPlan({ ...plan({}), rules: 99 }, all)).toThrow('the plan has rules 99');
+    expect(() => checkPlan({ ...plan({}), rules: 99 }, all)).toThrow(
+      'the plan has procedure version 99',
+    );
   });
 
   test('is the same for the same settings', () => {

@@ -235,7 +235,7 @@ function lookUp<T>(
 function validateRules(plan: Plan): void {
   if (!rulesOf(plan).isKnown)
     throw usageError(
-      `the plan has rules ${plan.rules!}, and this version of dsp runs up to ${currentRules}`,
+      `the plan has procedure version ${plan.rules!}, and this version of dsp runs up to ${currentRules}`,
       'upgrade dsp',
     );
 }

@@ -96,10 +96,10 @@ export const sweepEntry = {
     [sweepRounds]: 'how often one cluster runs the selected steps at most; --tries sets it [1]',
     [sweepScenario]: 'the only scenario to run, as with --scenario [none]',
     [sweepSkip]: 'the steps or faults to leave out, such as power-loss,kill:all [none]',
-    [sweepSurvives]: `the faults of disks that a cluster must survive: ${survivableFaults.join(', ')} [as promised]`,
+    [sweepSurvives]: `the disk faults that a cluster must survive: ${survivableFaults.join(', ')} [as promised]`,
     [sweepWorkloads]:
       'further workloads, which get the first round [without --workload, those that the promises need]',
-    [sweepKeepGoing]: 'true: continue after a violation, on a fresh cluster if need be [false]',
+    [sweepKeepGoing]: 'true: continue after a violation, on a fresh cluster if necessary [false]',
     [sweepDepth]:
       'first: one step of each family; reduced: all steps, and the likeliest points; all: every point [reduced]',
     [sweepShard]: 'the part of the steps to run, such as 2/4, as --shard sets it [all]',

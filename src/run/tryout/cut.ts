@@ -61,7 +61,7 @@ async function checkTraffic(run: ActiveRun): Promise<string[]> {
   if (silent.size < members.length || !plansPartitions || lacksClient(run))
     return [...undeclared, silence];
   throw new TryoutProblem(
-    `the nodes seem not to be joined: ${undeclared[0] ?? silence}`,
+    `the nodes do not seem to form a cluster: ${undeclared[0] ?? silence}`,
     notJoinedHint,
     members[0],
   );

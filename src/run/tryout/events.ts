@@ -41,7 +41,7 @@ export function checkEvents(
     ...eventRules.flatMap((rule) => unmatchedNotes(rule, trace)).map(({ summary }) => summary),
     ...problems.map(({ summary }) => summary),
     ...idlePatterns(declared, judging).map(
-      (name) => `no data for the pattern ${name}; a run in which that stays so is unknown`,
+      (name) => `no data for the pattern ${name}; a run without data for it is unknown`,
     ),
   ];
   return {

@@ -132,7 +132,7 @@ async function readBack(
       node,
     );
   throw new TryoutProblem(
-    `the nodes seem not to be joined: ${seconds} s after put wrote ${value} at ${writer}, get at ${node} returned ${shown(read.value)}`,
+    `the nodes do not seem to form a cluster: ${seconds} s after put wrote ${value} at ${writer}, get at ${node} returned ${shown(read.value)}`,
     notJoinedHint,
     node,
   );

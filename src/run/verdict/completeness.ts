@@ -26,7 +26,7 @@ export function withCompleteness(
     return [...checks, { ...base, verdict: valid, summary: 'the history is whole' }];
   const summary = checks.some(({ checker }) => checker === 'explore')
     ? problem
-    : `${problem}: only safety is judged`;
+    : `${problem}: only safety is checked`;
   // The `explore` check (of `dsp explore`) stays as it is, because an exploration confirms each of
   // its findings before it continues.
   const limited = checks.map((check) => (check.checker === 'explore' ? check : safetyOnly(check)));

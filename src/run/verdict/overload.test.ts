@@ -34,7 +34,7 @@ const violation = (
 ): CheckResult => ({
   checker: 'availability',
   verdict: invalid(kind),
-  summary: '3 of 6 clients could not work again',
+  summary: '3 of 6 clients did not recover',
   findings: [{ type, kind, summary: '', entries: [], details }],
 });
 const judged = (check: CheckResult, ...lateness: Entry[]): CheckResult =>
@@ -123,7 +123,7 @@ describe("a node's own error", () => {
   test('is quoted before an overloaded host, and in place of failed connections', () => {
     const check = notRecovered((second) => (second % 4 === 0 ? error : 'ERROR: cannot connect'));
     const { summary, findings } = judged(check, late(22, 5000));
-    expect(summary).toContain(`again; db-1 logged "${error}" 6 times; this may not be`);
+    expect(summary).toContain(`recover; db-1 logged "${error}" 6 times; this may not be`);
     expect(findings[0]!.summary).toContain(error);
   });
 

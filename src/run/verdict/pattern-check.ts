@@ -143,13 +143,13 @@ function historyCoverage(
   const judging = results.filter((each) => checkers.includes(each.checker) && hasJudged(each));
   if (judging.length === 0) {
     const workload = patternWorkloads ? patternWorkloads[name] : pattern.workload;
-    const advice = `it is judged from what clients see${workloadAdvice(pattern, workload, current)}`;
+    const advice = `it is checked from what clients see${workloadAdvice(pattern, workload, current)}`;
     return { checkers: [], advice, isImpossible: workload === undefined };
   }
   const isStressed = under === undefined || families.some((family) => under.includes(family));
   return {
     checkers: isStressed ? judging.map(({ checker }) => checker) : [],
-    advice: `it matters only under a fault; use --nemesis ${under?.[0]}`,
+    advice: `it applies only under a fault; use --nemesis ${under?.[0]}`,
   };
 }
 

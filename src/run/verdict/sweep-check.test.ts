@@ -154,7 +154,7 @@ describe('the steps of a sweep', () => {
       ...phase('sweep-recovered'),
     ];
     const { summary } = await judged({}, { during, ended: { recoverySeconds: undefined } });
-    expect(summary).toMatch(/^in step kill:db, 1 of 1 clients could not work again/);
+    expect(summary).toMatch(/^in step kill:db, 1 of 1 clients did not recover/);
   });
 
   test('a stored command that is more than a call of dsp is dropped', () => {

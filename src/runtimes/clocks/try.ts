@@ -44,5 +44,5 @@ async function whyNotAhead(
   clocks.lost.throwIfAborted();
   return aheadMs > dayMs
     ? undefined
-    : { why: 'a process whose clock was changed still read the right date', remedy: simulatorHint };
+    : { why: 'a process whose clock was skewed still read the true time', remedy: simulatorHint };
 }

@@ -60,7 +60,7 @@ async function createInFreeRange(
     throw environmentError(
       `cannot create a network for the run: ${reason}`,
       /address pool|overlap|subnet/i.test(reason)
-        ? 'its address ranges are used up: dsp clean and docker network prune free those of runs that are over'
+        ? 'its address ranges are exhausted: dsp clean and docker network prune free those of runs that are over'
         : undefined,
       cause,
     );

@@ -220,7 +220,7 @@ async function removeAll(record: RunRecord, reaper: Reaper): Promise<void> {
   } catch (cause) {
     throw environmentError(
       `the run's containers, networks and volumes are not all removed yet: ${daemonMessage(cause)}`,
-      'a reaper keeps trying; dsp clean lists what is left',
+      'a background process keeps trying; dsp clean lists what is left',
       cause,
     );
   }

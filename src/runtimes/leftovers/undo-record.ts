@@ -61,7 +61,7 @@ const refusal = (other: UndoRecord): Error =>
       )
     : environmentError(
         `another run (pid ${Number.parseInt(other.controller, 10)}, ${other.folder}) is testing this cluster`,
-        `each run would meet the other's faults: wait for its end; if it has ended, remove ${other.path}`,
+        `each run would see the other's faults: wait until it ends; if it has ended, remove ${other.path}`,
       );
 
 /** The records of ended runs that have left faults. `alsoOwn` counts this process as ended. */

@@ -27,7 +27,8 @@ export async function freeHosts(count: number, ports: readonly number[]): Promis
     takenEverywhere = takenEverywhere.difference(new Set(free));
   }
   const [port] = takenEverywhere;
-  const hint = 'stop the server that listens there; dsp clean ends what earlier runs left behind';
+  const hint =
+    'stop the server that listens there; dsp clean removes what earlier runs left behind';
   if (port !== undefined) throw new PortInUse(port, hint);
   throw environmentError(
     `no ${count} loopback addresses with the ports ${ports.join(', ')} free were found in ${hostsTried} tries`,
@@ -80,7 +81,7 @@ async function portsOnFreeHost(count: number): Promise<Address[]> {
   }
   throw environmentError(
     `no loopback address with ${count} free ports from ${portFirst} on was found in ${hostsTried} tries`,
-    'dsp clean ends what earlier runs left behind',
+    'dsp clean removes what earlier runs left behind',
   );
 }
 

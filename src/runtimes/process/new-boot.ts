@@ -35,11 +35,11 @@ let hasTimeNamespaces: boolean | undefined;
 
 export function whyNoNewClock({ sharesMonotonicClock }: ClusterSpec): string | undefined {
   if (sharesMonotonicClock)
-    return 'the monotonic clock runs on, because a scenario may let clocks drift';
+    return 'the monotonic clock is not reset, because a scenario may let clocks drift';
   hasTimeNamespaces ??= entersTimeNamespace();
   return hasTimeNamespaces
     ? undefined
-    : "the monotonic clock runs on, because this host's time namespaces cannot reset it";
+    : "the monotonic clock is not reset, because this host's time namespaces cannot reset it";
 }
 
 /** Older kernels move only the children of a process into its new namespace. */

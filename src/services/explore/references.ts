@@ -169,7 +169,10 @@ export function requireUsableReferences(
 ): void {
   const runs = [...references.alone, ...references.serial].flat();
   if (runs.some(({ isUnsettled }) => isUnsettled))
-    throw new Unexplorable('unsettled', 'explore.settled does not come true, even without a fault');
+    throw new Unexplorable(
+      'unsettled',
+      'explore.settled does not become true, even without a fault',
+    );
   if (instability !== undefined) throw new Unexplorable('unstable', instability);
   // Some request must succeed. If all are refused, as under a rate limit, every trial would agree
   // with its references.

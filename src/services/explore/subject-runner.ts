@@ -134,7 +134,7 @@ export class SubjectRunner {
       const why = `the retry of interrupted work, which did not come within ${context.boundMs / 1000} s`;
       markUntested(id, `${why}: shorten its lease, or raise --recovery-bound-seconds`);
     } else if (isUnsettled) {
-      const why = 'explore.settled did not come true: raise --recovery-bound-seconds';
+      const why = 'explore.settled did not become true: raise --recovery-bound-seconds';
       this.#markInconclusive('unsettled', why);
     }
     return this.#followUp(runner, outcome, confirmationFactor * this.#setupMs + trialMs);

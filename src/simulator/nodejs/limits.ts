@@ -115,7 +115,7 @@ export function enforceLimits(limits: ProgramLimits): Disposable {
     if (isTooBusy)
       exitImmediately(
         new SimulatorRefusal(
-          `${culprit} has computed for ${limits.busySeconds} s without a pause${location}`,
+          `${culprit} has been computing for ${limits.busySeconds} s without a pause${location}`,
           'look there for an endless loop, or raise --option sim.busy-seconds',
         ),
       );

@@ -189,7 +189,7 @@ export class ServerProcess {
         : '';
     return action === undefined
       ? usageError(
-          `${server} has computed for ${busySeconds} s without a pause${during}`,
+          `${server} has been computing for ${busySeconds} s without a pause${during}`,
           `no timeout ends a query here, because computing takes no virtual time; raise --option sim.busy-seconds, or ${processRuntimeHint}`,
         )
       : usageError(`${server} ${action}${during}, which is not simulated`, processRuntimeHint);

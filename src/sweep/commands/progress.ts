@@ -71,7 +71,7 @@ export class Progress {
       .find(([kind]) => this.#reliableKinds.has(kind) && !writes.accepted.has(kind));
     if (refusal) return `every ${refusal[0]} was refused: ${shortened(refusal[1], 100)}`;
     const lacking = this.signs.find((sign) => !seen.has(sign));
-    return lacking && `it was no longer seen that ${lacking}`;
+    return lacking && `dsp no longer observed that ${lacking}`;
   }
 }
 

@@ -90,7 +90,7 @@ async function readAfterBound(controls: StepControls, cutOff?: NodeId): Promise<
   const results = await runRound(controls, { keys, nodes, threadsPerNode: 2, operationOf: readOf });
   controls.load.usual();
   if (cutOff && nodes.includes(cutOff) && !results.some((each) => each.completion.node === cutOff))
-    return controls.miss(`no client asked ${cutOff}`);
+    return controls.miss(`no client sent a request to ${cutOff}`);
   const during = cutOff === undefined ? '' : `, while ${cutOff} was cut off`;
   controls.observe(
     `${counted(keys.length, 'key')} were read ${reads.staleMsMax} ms after their writes${during}`,

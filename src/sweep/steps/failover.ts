@@ -16,7 +16,7 @@ const overlapSeconds = 0.5;
 /** What a fault of the leader must provoke. */
 const conditions = {
   failover: 'a new leader accepts a write while the old one is down',
-  'two-leaders': 'a new leader accepts a write while the old one is still asked',
+  'two-leaders': 'a new leader accepts a write while the old one still gets requests',
   'leader-cut': 'the leader is cut off until it is replaced, or for longer than an election',
 };
 export type Expectation = keyof typeof conditions;
@@ -55,7 +55,8 @@ export async function outlastLeader(
     return controls.observe(evidence);
 
   const requests = await awaitRequestsAt(controls, old);
-  if (requests === 0) return controls.miss(`${evidence}, but no client asked ${old} after that`);
+  if (requests === 0)
+    return controls.miss(`${evidence}, but no client sent a request to ${old} after that`);
   controls.observe(`${evidence}; ${old} then got ${counted(requests, 'request')}`);
 }
 
@@ -107,7 +108,7 @@ export async function outlastElection(
   const { environment, timings } = controls;
   const secondsMax = timings.electionSecondsMax(role);
   const successor = await awaitNewLeader(controls, role, old, secondsMax);
-  let evidence = `${old} kept the lead for ${secondsMax.toFixed(1)} s`;
+  let evidence = `${old} stayed leader for ${secondsMax.toFixed(1)} s`;
   if (successor === undefined) timings.noteLastingLeader(role);
   else {
     const writes = await awaitWritesElsewhere(controls, role, old);

@@ -44,7 +44,7 @@ export const slowLinks = defineStep({
 
 export const flakyLinks = defineStep({
   ...linkStep('flaky-link', 'broken links'),
-  manual: { ids: ['flaky-link:clients'], what: 'Connections break again and again' },
+  manual: { ids: ['flaky-link:clients'], what: 'Connections break repeatedly' },
 });
 
 export const lostReplies = defineStep({

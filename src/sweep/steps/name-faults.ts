@@ -129,7 +129,7 @@ async function warnOfOldAddress(
 ): Promise<void> {
   const { stale, ageSeconds } = await progressOf(controls, moved);
   if (stale.length === 0 || ageSeconds < nameCacheSecondsMax) return;
-  const summary = `${stale.join(' and ')} dialled only the old address of ${moved} in the ${Math.round(ageSeconds)} s after it moved, although writes went on`;
+  const summary = `${stale.join(' and ')} dialled only the old address of ${moved} in the ${Math.round(ageSeconds)} s after it moved, although writes continued`;
   report(controls, role, { type: 'stale-address', summary, isCertain: false });
 }
 
@@ -168,7 +168,7 @@ async function judgeMove(
   const { oldAddress, newAddress, ageSeconds } = await progress();
   const without = cut.join(' and ');
   if (serves) {
-    const evidence = `${moved} moved from ${oldAddress} to ${newAddress}, and writes went on without ${without}`;
+    const evidence = `${moved} moved from ${oldAddress} to ${newAddress}, and writes continued without ${without}`;
     return controls.observe(evidence);
   }
   const [stuck] = await stuckNodes();

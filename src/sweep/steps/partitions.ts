@@ -37,7 +37,7 @@ export const partitionManual: StepManual = {
   ids: ['partition:halves'],
   what: 'Links are cut. There is a step for each [shape](docs/reference/faults.md#partitions) of partition, for the `clients`, and for [cuts between roles](docs/reference/sweep-steps.md#steps-from-traffic)',
   condition:
-    'for `leader-alone` and `leader-in-minority`, a new leader accepts a write, and after that a client still asks the old one. A leader that is cut from only some of the roles that it talks to is replaced, or stays for twice the slowest election so far. For `one` without a known leader, every node is cut off in turn',
+    'for `leader-alone` and `leader-in-minority`, a new leader accepts a write, and after that a client still sends a request to the old one. A leader that is cut from only some of the roles that it talks to is replaced, or stays for twice the slowest election so far. For `one` without a known leader, every node is cut off in turn',
   page: 'docs/reference/faults.md#partitions',
 };
 
@@ -138,5 +138,5 @@ async function cutEachNode({ cluster, until, controls, role }: ScriptContext): P
   }
   if (controls.traffic.writes === 0) return controls.observe('each node was cut off');
   const without = replaced.length === 0 ? 'none of them' : replaced.toSorted().join(', ');
-  controls.observe(`each node was cut off; writes went on without ${without}`);
+  controls.observe(`each node was cut off; writes continued without ${without}`);
 }

@@ -12,7 +12,7 @@ export const pauses = defineStep({
     ids: ['pause:majority'],
     what: 'The nodes freeze, and later resume',
     condition:
-      'for the `leader`, a new leader accepts a write, and after that a client still asks the old one',
+      'for the `leader`, a new leader accepts a write, and after that a client still sends a request to the old one',
   },
   family: 'pauses',
   target: among(['leader', 'all', 'majority', 'follower']),

@@ -42,7 +42,7 @@ export function writeCluster(
   const files = new Map<string, DraftFile>([[configPath, { content: text }]]);
   for (const [file, content] of [...(nodes.files ?? []), ...(client.files ?? [])]) {
     const path = join(folder, file);
-    if (existsSync(path)) throw alreadyExists(path, 'remove it to have it written again');
+    if (existsSync(path)) throw alreadyExists(path, 'remove it to generate it again');
     files.set(path, content);
   }
   const packages = Object.entries(client.packages ?? {})

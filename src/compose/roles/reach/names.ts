@@ -82,11 +82,11 @@ export const checkFixedAddresses: ReachCheck = (service, { services }) => {
   if (ipv6 !== undefined)
     return {
       at: ['networks', ipv6],
-      problem: `nodes have no IPv6, so ${ipv6} would lead nowhere`,
+      problem: `nodes have no IPv6, so ${ipv6} would be unreachable`,
       hint,
     };
   const [first, second] = usedAddressesOf(service, services);
   if (second === undefined) return undefined;
-  const problem = `a node has one address, here ${first!}, so ${second} would lead nowhere`;
+  const problem = `a node has one address, here ${first!}, so ${second} would be unreachable`;
   return { at: ['networks', second], problem, hint };
 };

@@ -68,7 +68,7 @@ function checkResultOf({ verdict, judgedNothing }: ReportCheck): {
   text: string;
 } {
   if (verdict === 'invalid') return { status: 'broken', text: 'failed' };
-  if (judgedNothing) return { status: 'not-promised', text: 'nothing to judge' };
+  if (judgedNothing) return { status: 'not-promised', text: 'no data' };
   return verdict === 'valid'
     ? { status: 'held', text: 'passed' }
     : { status: 'not-tested', text: 'no result' };

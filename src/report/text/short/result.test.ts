@@ -170,7 +170,7 @@ describe('a failure', () => {
   });
 
   test('to reach a step gives the reason once', () => {
-    const why = 'n5 began no generation';
+    const why = 'n5 started no election';
     const text = textOf(
       judgedRun({
         verdict: 'unknown',

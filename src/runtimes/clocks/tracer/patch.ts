@@ -132,7 +132,7 @@ export class Patch {
     const free = this.#freeSlots.pop();
     if (free !== undefined) return free;
     if (this.#slotsAllocated === slotsMax)
-      throw new Error(`more than ${slotsMax} threads wait for dates`);
+      throw new Error(`more than ${slotsMax} threads use absolute CLOCK_REALTIME timeouts`);
     return this.#address + slotsAt + this.#slotsAllocated++ * slotBytes;
   }
 

@@ -107,7 +107,7 @@ const emptyScript = `find "$0" -mindepth 1 -delete && if [ -d "$0/${volumesFolde
 function refuseWithoutDisks(why: string | undefined): void {
   if (why === undefined) return;
   const hint =
-    'run dsp as root with the kernel module fuse (in a container: --device /dev/fuse --cap-add SYS_ADMIN), or without faults of disks';
+    'run dsp as root with the kernel module fuse (in a container: --device /dev/fuse --cap-add SYS_ADMIN), or without disk faults';
   throw environmentError(why, hint);
 }
 

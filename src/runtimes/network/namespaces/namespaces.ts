@@ -104,7 +104,7 @@ export async function connectHost(hub: number, first: number): Promise<number> {
   }
   throw environmentError(
     `all ${networksMax} networks of this host are in use`,
-    'dsp clean ends what earlier runs left behind',
+    'dsp clean removes what earlier runs left behind',
   );
 }
 

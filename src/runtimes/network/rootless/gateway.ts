@@ -88,7 +88,7 @@ async function reserveSubnet(ports: HostPorts): Promise<string> {
     if (await ports.set(hubOf(prefix), new Set([toxiproxyPort]))) return prefix;
   throw environmentError(
     `port ${toxiproxyPort} is in use at every loopback address`,
-    'stop the server that listens there; dsp clean ends what earlier runs left behind',
+    'stop the server that listens there; dsp clean removes what earlier runs left behind',
   );
 }
 

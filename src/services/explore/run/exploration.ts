@@ -200,7 +200,7 @@ async function untilSettled(
     if (clock.now() > deadlineNs)
       throw new Unexplorable(
         'unsettled',
-        `explore.settled did not come true within ${plan.operationTimeoutMs / 1000} s, before any trial`,
+        `explore.settled did not become true within ${plan.operationTimeoutMs / 1000} s, before any trial`,
       );
     await sleep(clock, settledPollMs * nsPerMs, signal);
   }

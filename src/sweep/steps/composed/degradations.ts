@@ -65,5 +65,5 @@ const ofLinks = (family: LinkDegradation, effect: string): Fault =>
   });
 
 export const slowLink = ofLinks('slow-link', 'are slow');
-export const flakyLink = ofLinks('flaky-link', 'break again and again');
+export const flakyLink = ofLinks('flaky-link', 'break repeatedly');
 export const lostReply = ofLinks('lost-reply', 'lose some replies');

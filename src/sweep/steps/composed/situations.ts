@@ -43,7 +43,7 @@ export const longTail = defineSituation({
     // A leader may resign as soon as its connections close.
     await cluster.isolate(victim, { mode: 'blackhole' });
     const tail = await cluster.burst(victim);
-    await until.condition(`${victim} takes a write while it is cut off`, () => tail > 0, {
+    await until.condition(`${victim} receives a write while it is cut off`, () => tail > 0, {
       secondsMax: 0,
     });
     // After a long black hole, TCP's backoff would delay the recovery.
@@ -171,7 +171,7 @@ export const afterEvent = (event: string): Situation =>
 export const duringAction = (action: string): Situation =>
   defineSituation({
     name: `during-${action}`,
-    description: `The one-shot action ${action} runs again and again, at the leader if it can choose`,
+    description: `The one-shot action ${action} runs repeatedly, at the leader if it can choose`,
     victim: 'leader',
     needs: { faults: [action] },
     async reach({ cluster, until }) {

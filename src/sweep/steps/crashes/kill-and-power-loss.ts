@@ -22,7 +22,7 @@ export const killAndPowerLoss = defineStep({
   ...wholeRoleCrash,
   name: 'kill+power-loss',
   manual: {
-    what: 'The nodes are killed before a sync, restart and accept a few writes, and then lose power. This finds a recovery that takes cached data for durable',
+    what: 'The nodes are killed before a sync, restart and accept a few writes, and then lose power. This finds a recovery that treats cached data as durable',
   },
   condition: 'the power fails soon after the recovery from a kill',
   faults,

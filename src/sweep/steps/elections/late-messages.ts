@@ -40,7 +40,7 @@ export const staleLease = electionScenario({
     await load.strand(old, 4);
     await messages.hold(inbound);
     await bothOf(load.read(old, 7), messages.release());
-    if (reads === 0) throw new Unreached(`no client asked ${old}`);
+    if (reads === 0) throw new Unreached(`no client sent a request to ${old}`);
     controls.record.suspect = old;
     return `${old} woke to ${counted(reads, 'request')} after ${next.node} had accepted writes; its messages were held until then`;
   },
@@ -53,7 +53,7 @@ export const staleLease = electionScenario({
 export const lateAppends = electionScenario({
   name: 'late-appends',
   what: "An old leader's entries reach its followers after its successor has committed other entries",
-  finds: 'followers obey an old leader',
+  finds: 'followers accept entries from an old leader',
   group: 'votes',
   condition: "an old leader's writes arrive after its successor has committed others",
   attemptsMax: 2,
@@ -65,7 +65,8 @@ export const lateAppends = electionScenario({
     const messages = new HeldMessages(stage, [role.nodes]);
     await messages.hold([...inbound, ...linksFrom([old], others)]);
     const stranded = await load.strand(old, 6);
-    if (stranded === 0) throw new Unreached(`${old} took no write while its messages were held`);
+    if (stranded === 0)
+      throw new Unreached(`${old} received no write while its messages were held`);
     const next = await stage.commit(others, 3, first);
     messages.requireHeld();
     await messages.hold(inbound);
@@ -79,7 +80,7 @@ export const lateAppends = electionScenario({
 /** A candidate gets its votes when it stands in a later generation, and has missed writes. */
 export const lateVotes = electionScenario({
   name: 'late-votes',
-  what: 'A candidate receives its votes when it already stands in a later generation',
+  what: 'A candidate receives its votes when it is already a candidate in a later generation',
   finds: 'a candidate counts old votes',
   group: 'votes',
   condition: 'votes reach a candidate in a later generation',
@@ -104,7 +105,7 @@ export const lateVotes = electionScenario({
     const asking = await laterThan([candidate], first.generation, 3);
     if (asking === undefined)
       throw new Unreached(
-        `${candidate} began no generation while it heard no voter, so there was no vote to delay`,
+        `${candidate} started no election while it was cut off from the voters, so there was no vote to delay`,
         { isFinal: true },
       );
     let voter = await laterThan(voters, first.generation, 0.5);
@@ -119,7 +120,7 @@ export const lateVotes = electionScenario({
     await messages.hold([...inbound, ...linksFrom([candidate], voters)]);
     const next = await stage.commit(others, 3, voter);
     const standing = await laterThan([candidate], next.generation, 6);
-    if (standing === undefined) throw new Unreached(`${candidate} did not stand again`);
+    if (standing === undefined) throw new Unreached(`${candidate} did not start another election`);
     messages.requireHeld();
     await messages.release();
     return `${candidate} asked ${groupText(voters)} in generation ${voter.generation}, and the response was held until generation ${standing.generation}`;

@@ -102,7 +102,7 @@ async function returnWithBacklog(stage: Stage, writes: number, delays: Delays): 
     load.strand(first.node, writes),
     electUnheard(stage, delays),
   );
-  if (stranded === 0) throw new Unreached(`${first.node} took no write once it was cut off`);
+  if (stranded === 0) throw new Unreached(`${first.node} received no write once it was cut off`);
   await load.strand(rival.node, 1);
 
   const marks = (await stage.statusesOf(minority)).map(({ highWaterMark }) => highWaterMark ?? 0);

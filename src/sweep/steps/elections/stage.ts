@@ -162,7 +162,7 @@ export class Stage {
     };
     if (await controls.waitFor(isAccepted, controls.environment.recoveryBoundSeconds, 200))
       return leader;
-    throw new Unreached(`${leader.node} led, but accepted no write`, { isFinal: true });
+    throw new Unreached(`${leader.node} was the leader, but accepted no write`, { isFinal: true });
   }
 
   /** Longer than any scenario holds messages. */

@@ -61,7 +61,7 @@ async function lagAndLead(stage: Stage, farthest: NodeGroup): Promise<string> {
   await stage.connect([[...minority, ...far]]);
   const fifth = await stage.commit([...minority, ...far], writes, fourth);
   await load.read(fifth.node, 5 * writes);
-  if (missed === 0) throw new Unreached(`${leader.node} took no write while both were away`);
+  if (missed === 0) throw new Unreached(`${leader.node} received no write while both were away`);
   if (fourth.node !== near || !far.includes(fifth.node))
     throw new Unreached(`${fourth.node} and ${fifth.node} led, not the two followers in turn`);
   return `${near} missed ${counted(missed, 'write')} and ${farthest[0]} more; then ${near} led, and after it ${fifth.node}`;

@@ -128,5 +128,5 @@ async function awaitSecondCandidate(
       isFinal: attempts === blindHeadStarts.length,
     });
   }
-  throw new Unreached(`no second candidate met ${groupText(voters)} in the same generation`);
+  throw new Unreached(`no second candidate reached ${groupText(voters)} in the same generation`);
 }

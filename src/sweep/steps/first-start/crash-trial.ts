@@ -171,7 +171,7 @@ export class CrashTrial {
       }),
       ...present({ error: error && redactor().text(error) }),
     };
-    this.#ended.abort(new Error('the trial has ended'));
+    this.#ended.abort(new Error('the attempt has ended'));
     return this.#result;
   }
 

@@ -27,7 +27,7 @@ test('removing two members needs five nodes', () => {
 });
 
 test.each([
-  [undefined, 'changes of members need a declared membership'],
+  [undefined, 'membership changes need a declared membership'],
   ['empty', 'the runtime docker cannot replace a member'],
 ] as const)('with the disk %s, no step is tried: %s', (disk, why) => {
   expect(reasons(5, disk)).toEqual([why, why, why]);

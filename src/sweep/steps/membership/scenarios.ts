@@ -11,7 +11,7 @@ export const whyNoMemberChange: NonNullable<RoleStep['whyNot']> = (role, { plan,
   const { system, runtime, nemeses } = resolved;
   const membership = system.roles[role.name]?.membership;
   if (membership === undefined)
-    return { cause: 'unpromised', why: 'changes of members need a declared membership' };
+    return { cause: 'unpromised', why: 'membership changes need a declared membership' };
   if (runtime.isVirtual) return 'it needs real nodes';
   if (nemeses.some(({ family, custom }) => custom && family === memberChangeFamily))
     return 'a custom nemesis has the same name';
@@ -43,7 +43,7 @@ export const membershipScenarios: readonly StepDefinition[] = [
     manual: {
       table: 'membership',
       what: 'A follower is cut off and removed, and the leader is killed. dsp then asks to add the follower again, and kills the leader once more',
-      finds: 'a restart forgets a change of members',
+      finds: 'a restart forgets a membership change',
     },
     condition: 'a follower is removed while it is cut off, and then the leader is killed',
     faults: [{ family: 'partition', target: 'one' }, ...killsAfterRemoval],

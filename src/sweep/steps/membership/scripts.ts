@@ -27,7 +27,7 @@ export async function replaceFollower(step: ChangeStep, { order }: RoleMembers):
 
 const responseTexts: Readonly<Record<RemovalResponse, string>> = {
   listed: 'began to remove',
-  pending: 'left open a request to remove',
+  pending: 'did not respond to a request to remove',
   accepted: 'accepted a request to remove',
   refused: 'refused to remove',
 };

@@ -53,10 +53,12 @@ async function readAtSuccessor(stage: Stage): Promise<string> {
   );
   const next = await stage.elected(majority, first, quickPollMs);
   const reads = await load.read(next.node, writes);
-  if (reads === 0) throw new Unreached(`no client asked ${next.node}`);
-  const evidence = `${next.node} got ${counted(reads, 'request')} as soon as it led`;
+  if (reads === 0) throw new Unreached(`no client sent a request to ${next.node}`);
+  const evidence = `${next.node} got ${counted(reads, 'request')} as soon as it was the leader`;
   if (old?.highWaterMark === undefined || next.highWaterMark === undefined) return evidence;
   if (next.highWaterMark >= old.highWaterMark)
-    throw new Unreached(`${next.node} had committed the last writes when it was seen to lead`);
+    throw new Unreached(
+      `${next.node} had committed the last writes when it was first seen as the leader`,
+    );
   return `${evidence}, with the mark ${next.highWaterMark}; that of ${first.node} was ${old.highWaterMark}`;
 }

@@ -17,7 +17,7 @@ export const leave = defineStep({
     table: 'patterns',
     patterns: ['fixed-partitions', 'key-range-partitions', 'gossip-dissemination'],
     what: 'A node leaves the cluster and returns. The client must offer `leave-cluster`',
-    finds: 'the place of a key depends on the number of nodes',
+    finds: 'the placement of a key depends on the number of nodes',
   },
   target: 'one',
   group: 'ownership',

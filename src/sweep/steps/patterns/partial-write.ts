@@ -26,7 +26,7 @@ export const partialWrite = defineStep({
   },
   target: 'one',
   group: 'disks',
-  condition: 'the only node that has synced a write is asked, and then a quorum without it',
+  condition: 'the only node that has synced a write is read, and then a quorum without it',
   faults: [
     { family: 'slow-disk', target: 'majority' },
     { family: 'partition', target: 'one' },
@@ -56,10 +56,10 @@ export const partialWrite = defineStep({
       await cluster.heal('partition');
       load.release();
       if (!isInTime || Math.min(writes, readsBefore, readsAfter) === 0) return;
-      const evidence = `${fast} was asked while ${other} synced ${counted(writes, 'write')}, and then ${other} without it`;
+      const evidence = `${fast} was read while ${other} synced ${counted(writes, 'write')}, and then ${other} without it`;
       controls.observe(evidence);
     });
     if (controls.record.observed === undefined)
-      controls.notReached('no node was asked while the others synced a write');
+      controls.notReached('no node was read while the others synced a write');
   },
 });

@@ -17,7 +17,7 @@ export const restartInPast = defineStep({
   },
   target: 'all',
   group: 'timestamps',
-  condition: 'the nodes restart at an earlier date than a clock showed at their last writes',
+  condition: 'the nodes restart at an earlier time than a clock showed at their last writes',
   faults: [
     { family: 'clock', target: 'one' },
     { family: 'kill', target: 'all' },
@@ -48,7 +48,7 @@ export const restartInPast = defineStep({
     if (writes === 0) return controls.notReached(`no write succeeded while ${node} was ahead`);
     if (1000 * seconds() > clockJumpMs)
       return controls.notReached('the restart took longer than the clock was ahead');
-    const evidence = `${node} was ${clockJumpMs / 1000} s ahead during ${counted(writes, 'write')}; all nodes then restarted at the right date`;
+    const evidence = `${node} was ${clockJumpMs / 1000} s ahead during ${counted(writes, 'write')}; all nodes then restarted with the correct time`;
     controls.observe(evidence);
   },
 });

@@ -30,7 +30,7 @@ export const rivalProposers = electionScenario({
     await stage.commit([proposer], 2, first);
     await stage.connect([]);
     const stranded = await load.strand(proposer, 4);
-    if (stranded === 0) throw new Unreached(`${proposer} took no write once it was cut off`);
+    if (stranded === 0) throw new Unreached(`${proposer} received no write once it was cut off`);
     // An acceptor that still follows the proposer would tell the rival of its ballot.
     await controls.wait(controls.timings.outageSeconds(role));
     await stage.connect(starAround(rival, exceptNodes(role.nodes, proposer)));

@@ -18,12 +18,12 @@ export const smallSkew = defineStep({
   manual: {
     table: 'patterns',
     patterns: ['clock-bound-wait'],
-    what: 'One clock is wrong by 50 to 450 ms',
+    what: 'One clock is skewed by 50 to 450 ms',
     finds: "a bound on the clock's error is assumed and never measured",
   },
   target: 'one',
   group: 'timestamps',
-  condition: 'clients ask a node whose clock is wrong by less than a second',
+  condition: 'clients use a node whose clock is skewed by less than a second',
   faults: [{ family: 'clock', target: 'one' }],
   // The pattern guarantees nothing unless most clocks are right.
   appliesTo: (role, run) =>
@@ -43,7 +43,8 @@ export const smallSkew = defineStep({
       requests += requestsAt.get(node) ?? 0;
       await cluster.heal('clock');
     });
-    if (requests === 0) return controls.notReached('no client asked a node with clock skew');
+    if (requests === 0)
+      return controls.notReached('no client sent a request to a node with clock skew');
     controls.observe(`nodes with clock skew got ${counted(requests, 'request')}`);
   },
 });

@@ -36,7 +36,7 @@ export async function crashAtPoint(
   const allowed = nodesAllowingCrash(controls, step, crash);
   const order = trigger.nodes.filter((node) => allowed.includes(node));
   if (order.length === 0)
-    return { dead: [], state: undefined, keys: [], why: 'no node could be led to the point' };
+    return { dead: [], state: undefined, keys: [], why: 'no node reached the point' };
   const at = crashPointName(step.point);
   // A step that the user has named keeps waiting: its action may go on in the background.
   const passesOnce = step.source !== undefined && !step.occasion && step.statesMax !== undefined;

@@ -62,7 +62,7 @@ async function failCall(
   const { environment } = controls;
   const killable = environment.nodesAllowing(crashAtPointOf(step, 'kill'));
   const nodes = trigger.nodes.filter((node) => killable.includes(node));
-  if (nodes.length === 0) return { failed: [], why: 'no node could be led to the point' };
+  if (nodes.length === 0) return { failed: [], why: 'no node reached the point' };
   const leaders = step.occasion ? [] : await leadersAmong(controls, nodes);
   const durable = durableNodes(controls, step);
   controls.crashWrites.beforeCrash('all');

@@ -20,7 +20,7 @@ type Holders = RuledNodes<HolderRule>;
 /** The nemesis that holds a write. A sweep has it only if it has a holder. */
 export const heldWrites = 'expired-lease';
 
-const takeover = 'another node takes the lock over';
+const takeover = 'another node takes over the lock';
 /** Each round holds another kind of request. */
 const writeRoundsMax = 3;
 /** For the successor to get the old holder's write. */
@@ -59,7 +59,7 @@ const cutHolders = defineHolderSteps(
         table: 'holders',
         ids: ['cut-holder:LOCK'],
         what: 'The holder of the lock LOCK is cut from all nodes until a successor has acted: once with closed connections, and once silently',
-        finds: 'it ignores a failed renewal, or waits in one for ever',
+        finds: 'it ignores a failed renewal, or waits forever in one',
       },
       {
         table: 'holders',
@@ -209,8 +209,8 @@ const stopServices = defineHolderSteps(
       {
         table: 'holders',
         ids: ['stop-service:LOCK:ROLE'],
-        what: 'ROLE stands still for longer than a takeover of the lock LOCK takes',
-        finds: 'nobody campaigns again after an error',
+        what: 'ROLE is paused for longer than a takeover of the lock LOCK takes',
+        finds: 'no node campaigns again after an error',
       },
     ],
   },
@@ -245,7 +245,7 @@ export const holderSteps: readonly StepDefinition[] = [
   hitHolders('pause', 'paused holders', {
     table: 'holders',
     ids: ['pause-holder:LOCK'],
-    what: 'The holder of the lock LOCK stands still until a successor has acted',
+    what: 'The holder of the lock LOCK is paused until a successor has acted',
     finds: "when it wakes up, it deletes its successor's lock",
   }),
   holdWrites,

@@ -14,7 +14,7 @@ export const stormStep: StepDefinition = {
   manuals: [
     {
       ids: [stormId],
-      what: '[Random faults overlap](docs/reference/sweep-steps.md#the-storm), while nodes crash again and again',
+      what: '[Random faults overlap](docs/reference/sweep-steps.md#the-storm), while nodes crash repeatedly',
       condition: 'one node crashes twice, and nodes crash while another fault is in effect',
       page: 'docs/reference/sweep-steps.md#the-storm',
     },
