@@ -120,7 +120,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'nemeses',
     'checkers',
   ],
-  'src/cli': ['src', ...registries],
+  'src/cli': ['src', ...registries, 'node_modules/@oclif/plugin-autocomplete'],
   'src/cli/init': src('core sql wire config compose'),
   // The public API, in one file.
   src: ['src', 'checkers', 'workloads'],

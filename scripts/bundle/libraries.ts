@@ -1,15 +1,30 @@
 /**
- * The libraries that the package's build includes. Nearly every process of dsp needs them, and
- * loading their hundreds of files would take several times as long as Node takes to start.
+ * The libraries that the package's build includes, for one of two reasons (ADR 1). Most processes
+ * of dsp need oclif, execa and zod, whose hundreds of files load slowly. And npm warns of each
+ * installed package that needs a newer Node than the project's, although only dsp's Node runs it.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join } from 'node:path';
 import type { Plugin } from 'rolldown';
 
-const included = new Set(['@oclif/core', 'execa', 'zod']);
-/** oclif loads these only to compile a plugin's TypeScript, or under Yarn's Plug'n'Play. */
-const optional = new Set(['typescript', 'pnpapi']);
+const included = new Set([
+  '@oclif/core',
+  '@oclif/plugin-help',
+  'execa',
+  'listr2',
+  'testcontainers',
+  'zod',
+]);
+/** What the included libraries import from outside the build. */
+const excluded = new Set([
+  // oclif loads these only to compile a plugin's TypeScript, or under Yarn's Plug'n'Play.
+  'typescript',
+  'pnpapi',
+  // npm installs these for testcontainers, because they load files and addons from their folders.
+  'dockerode',
+  'ssh-remote-port-forward',
+]);
 
 const isInLibrary = (file: string): boolean => file.includes('/node_modules/');
 
@@ -21,7 +36,7 @@ export const libraries = (): Plugin => ({
     handler(name, importer) {
       if (isBuiltin(name)) return { id: name.replace(/^(node:)?/, 'node:'), external: true };
       if (importer === undefined) return undefined;
-      const isIncluded = isInLibrary(importer) ? !optional.has(name) : included.has(name);
+      const isIncluded = isInLibrary(importer) ? !excluded.has(name) : included.has(name);
       return isIncluded ? undefined : { id: name, external: true };
     },
   },

@@ -4,7 +4,7 @@
  */
 import { Config, settings, type Interfaces } from '@oclif/core';
 import { runsFromSources } from '../core/host/origin.ts';
-import { isOwnCommand, loadCommands } from './commands/index.ts';
+import { loadCommands } from './commands/index.ts';
 import { packageFolder, readManifest } from './package-folder.ts';
 
 /** Loads the commands that `argv` names, or all of them without it. */
@@ -14,8 +14,6 @@ export async function loadOclif(argv?: readonly string[]): Promise<Config> {
   settings.enableAutoTranspile = false;
   const reviver = runsFromSources ? toSourcePath : undefined;
   const pjson = JSON.parse(readManifest(), reviver) as Interfaces.PJSON;
-  // The plugins only add the commands `help` and `autocomplete`, and load a second copy of oclif.
-  if (isOwnCommand(argv?.[0])) pjson.oclif.plugins = [];
   return Config.load({ root: packageFolder.pathname, pjson, isRoot: true });
 }
 

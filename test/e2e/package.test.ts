@@ -2,7 +2,7 @@
  * The package as its users get it: packed, installed in an empty project elsewhere together with a
  * pinned Node, and run by `npx`. Nothing of this checkout is in reach there.
  */
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -43,7 +43,9 @@ beforeAll(async () => {
   writeFileSync(join(project, 'package.json'), JSON.stringify({ allowScripts }));
   pinVersions(project);
   const { express } = devDependencies;
-  await inProject('npm', 'install', tarball, `node@${pinnedNodeVersion}`, `express@${express}`);
+  const packages = [tarball, `node@${pinnedNodeVersion}`, `express@${express}`];
+  // npm runs on this machine's own Node. The flag turns each EBADENGINE warning into an error.
+  await inProject('npm', 'install', '--engine-strict', ...packages);
 });
 
 afterAll(() => rmSync(project, { recursive: true, force: true }));
@@ -111,6 +113,15 @@ describe('the packed package', () => {
     const imports = readFileSync(program, 'utf8').match(/^import .*/gm);
     expect(imports).toContainEqual(expect.stringContaining('"smtp-server"'));
     expect(imports).not.toContainEqual(expect.stringContaining('".'));
+  });
+
+  test("has help and completion without oclif's packages", async () => {
+    expect(existsSync(join(project, 'node_modules/@oclif'))).toBe(false);
+    expect((await inProject('npx', 'dsp', 'help', 'check')).stdout).toContain('--checker');
+    const cache = `XDG_CACHE_HOME=${join(project, 'cache')}`;
+    await inProject('env', cache, 'npx', 'dsp', 'autocomplete', 'bash');
+    const script = join(project, 'cache/dsp/autocomplete/functions/bash/dsp.bash');
+    expect(readFileSync(script, 'utf8')).toMatch(/^check .*--checker/m);
   });
 
   test('runs the main job to its verdict', async () => {

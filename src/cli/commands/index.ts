@@ -30,7 +30,7 @@ const loaders: Record<CommandName, () => Promise<Command.Class>> = {
   toxiproxy: async () => (await import('./toxiproxy.ts')).Toxiproxy,
 };
 
-export const isOwnCommand = (name: string | undefined): boolean =>
+const isOwnCommand = (name: string | undefined): boolean =>
   name !== undefined && Object.hasOwn(loaders, name);
 
 /** Filled by `loadCommands`, before oclif reads it. */
@@ -38,18 +38,21 @@ export const commands: Record<string, Command.Class> = {};
 
 /**
  * Loads only the commands that `argv` names. Some commands import every pattern, which takes longer
- * than most commands take to run. Without `argv`, and for shell completion, all are loaded.
+ * than most commands take to run. Shell completion loads all, and without `argv` all of dsp's own
+ * are loaded.
  */
 export async function loadCommands(argv?: readonly string[]): Promise<void> {
   const all = argv === undefined || argv[0] === 'autocomplete';
+  // Neither the commands nor their order may depend on an earlier call.
+  for (const name of Object.keys(commands)) delete commands[name];
   for (const name of Object.keys(loaders) as CommandName[]) {
-    // Deleted first, so that the order of the commands does not depend on an earlier call.
-    delete commands[name];
     if (all || argv.includes(name)) commands[name] = await loaders[name]();
     // Only the help and the hint for an unknown command need the others. oclif would sort them by
     // locale, and loading that takes a tenth of a short command's time.
     else if (!isOwnCommand(argv[0])) commands[name] = summaryOnly(name);
   }
+  if (argv !== undefined && !isOwnCommand(argv[0]))
+    Object.assign(commands, (await import('./oclif-commands.ts')).oclifCommands);
 }
 
 function summaryOnly(name: CommandName): Command.Class {
