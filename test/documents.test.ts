@@ -153,10 +153,10 @@ test('the index links every page of the manual', () => {
   ).toEqual([]);
 });
 
-test('the README counts the faults, checkers and planted bugs that dsp lists', () => {
+test('the track record counts the faults, checkers and planted bugs that dsp lists', () => {
   const { checkers, bugs } = catalogue(builtIn);
   const faults = Object.keys(nemeses);
-  expect(readFileSync(join(root, 'README.md'), 'utf8')).toContain(
+  expect(readFileSync(join(root, 'docs/start/track-record.md'), 'utf8')).toContain(
     `${faults.length} kinds of fault, ${checkers.length} checkers, and ${bugs.length} planted bugs`,
   );
 });

@@ -405,7 +405,7 @@ describe('the totals', () => {
     expect(groupsTable(pairs, rowsWith())).toContain('| `disks` | 1 | 1 of 1 | - |');
   });
 
-  test("the README's lines tell whole commands from deciding steps", () => {
+  test("the track record's lines tell whole commands from deciding steps", () => {
     const rows = rowsWith(resultWith({ form: 'first', outcome: 'missed' }));
     expect(summaryOf(pairs, rows).split('\n')).toEqual([
       expect.stringMatching(/3 bugs, 2 were tested with the whole command .* found 1\.$/),

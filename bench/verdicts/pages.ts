@@ -1,4 +1,4 @@
-/** Puts the scoreboard into the README and the manual, between comments that name each block. */
+/** Puts the scoreboard into the manual, between comments that name each block. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Pair, repository } from './pair.ts';
@@ -11,7 +11,7 @@ export function updatedPages(
   rows: readonly BoardRow[],
 ): Map<string, string> {
   const blocksByPage = {
-    'README.md': { 'scoreboard-summary': summaryOf(pairs, rows) },
+    'docs/start/track-record.md': { 'scoreboard-summary': summaryOf(pairs, rows) },
     'docs/internals/scoreboard.md': {
       'scoreboard-totals': `\n${totalsTable(pairs, rows)}\n`,
       'scoreboard-misses': `\n${missesTable(pairs, rows)}\n`,

@@ -1,4 +1,4 @@
-/** What the README and the manual show of the board's rows: totals, groups and wrong verdicts. */
+/** What the manual shows of the board's rows: totals, groups and wrong verdicts. */
 import { groupDescriptions } from './groups.ts';
 import type { Form, Pair } from './pair.ts';
 import type { BoardRow } from './rows.ts';

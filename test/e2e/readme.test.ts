@@ -11,10 +11,9 @@ import { type Block, blocksOf, runLine } from '../support/walkthrough.ts';
 
 const sections = {
   demo: '# dsp',
-  cluster: 'Test your cluster',
-  gate: 'Make it a gate in CI',
+  cluster: 'Try it on a Raft store',
   service: 'Test a service and its database',
-  etcd: 'What it finds, and what it misses',
+  etcd: 'What it has found',
 };
 
 const blocks = blocksOf('README.md');
@@ -53,7 +52,7 @@ test('the demo system passes, and fails with its planted bug', { timeout }, asyn
 
 test.runIf(canServeDisks())('the Raft store fails, and gets a gate', { timeout }, async () => {
   const project = await copyProject(installed, 'cluster');
-  const steps = stepsOf(sections.cluster, sections.gate);
+  const steps = stepsOf(sections.cluster);
   expect(await follow(steps, project, { stablePartOf: firstClause })).toContain('4 shards');
 });
 
