@@ -11,6 +11,7 @@ import {
 } from '../core/history/entry.ts';
 import { mayHaveWritten } from '../../checkers/actions/suspects.ts';
 import { isResponse, isTimeout } from '../../checkers/availability/error-classes.ts';
+import { OutageMeter } from './outage-meter.ts';
 
 export interface Outline {
   /** The entries of nemeses and phases, except the trials of an exploration. */
@@ -26,7 +27,10 @@ export interface Outline {
 }
 
 /** Counts of completed actions. A refusal is not a failure; `writes` counts successful writes. */
-export type StepCounts = Record<'requests' | 'failed' | 'timedOut' | 'writes', number>;
+export interface StepCounts extends Record<'requests' | 'failed' | 'timedOut' | 'writes', number> {
+  /** The longest outage, if there was one. */
+  outageSeconds?: number;
+}
 
 export function outlineOf(entries: Iterable<Entry>): Outline {
   const clients = { invoke: 0, ok: 0, fail: 0, info: 0 };
@@ -36,18 +40,24 @@ export function outlineOf(entries: Iterable<Entry>): Outline {
   // The counts of the current step; undefined between steps.
   let step: StepCounts | undefined;
   let lastNs = 0;
+  const outages = new OutageMeter();
   for (const entry of entries) {
     if (entry.key !== undefined) keys.add(entry.key);
     if (isClient(entry.process)) clients[entry.type] += 1;
     else if (!isTrialMark(entry)) marks.push(entry);
     lastNs = entry.timeNs;
+    if (isClient(entry.process)) outages.note(entry);
     if (step !== undefined && isClient(entry.process)) countCompletion(step, entry);
     if (entry.process !== phaseProcess) continue;
     if (entry.f === 'sweep-step') {
       step = { requests: 0, failed: 0, timedOut: 0, writes: 0 };
       steps.push(step);
+      outages.restart(entry.timeNs);
     }
-    if (entry.f === 'sweep-step-ended') step = undefined;
+    if (entry.f !== 'sweep-step-ended') continue;
+    if (step !== undefined && outages.longestSeconds > 0)
+      step.outageSeconds = outages.longestSeconds;
+    step = undefined;
   }
   return { marks, clients, keys: keys.size, lastNs, steps };
 }

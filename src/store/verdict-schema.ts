@@ -201,6 +201,7 @@ const sweepStep = object({
   requests: count.exactOptional(),
   failed: count.exactOptional(),
   recoverySeconds: z.number('a number').exactOptional(),
+  outageSeconds: z.number('a number').exactOptional(),
   observed: text.exactOptional(),
   audit: stepAudit.exactOptional(),
   states: object({ tried: stringList, equal: stringList, left: stringList }).exactOptional(),

@@ -14,10 +14,13 @@ const sweep = (flags = '') =>
     DSP_DETAILS: 'false',
   });
 
-test('a pass has at most 20 lines, its log names each step once, and dsp show has the steps', async () => {
+test('a pass has a table and at most 20 lines, its log names each step once, and dsp show has the steps', async () => {
   const { exitCode, stdout, stderr } = await sweep();
   expect(exitCode, stderr).toBe(0);
-  expect(stdout.split('\n').length).toBeLessThanOrEqual(20);
+  const table = /^ {2}steps passed .*\n {2}leader .*\n {2}follower .*\n {2}cluster .*\n/m;
+  expect(stdout).toMatch(table);
+  expect(stdout.replace(table, '').split('\n').length).toBeLessThanOrEqual(20);
+  expect(stdout).toMatch(/^ {2}outage +the longest was [\d.]+ s /m);
   expect(stdout).toMatch(/^valid: /);
   expect(stdout).toMatch(/^ {2}test more +the default --depth runs \d+ more steps$/m);
   expect(stderr.match(/ · kill:leader$/gm)).toHaveLength(1);

@@ -138,7 +138,7 @@ describe.skipIf(!hasBrowser())('the overview and the steps', () => {
     await expectInWindow(page.locator('.banner .brief'));
     const line = page.locator('.overview-line');
     expect(await line.innerText()).toMatch(
-      /^✗ failover broken\s+\? clockSkewMsMax not tested\s+✓ reads held[^]*1 failed, 1 not tested/,
+      /^✗ failover broken\s+\? clockSkewMsMax not tested\s+✓ reads held[^]*1 failed, 1 more not tested/,
     );
     await line.getByRole('link').click();
     await page.locator('.overview:focus').waitFor();

@@ -66,18 +66,40 @@ export function accountOf(rows: readonly StepResult[]): CountedStep[] {
   return [...steps.values()];
 }
 
-/** `13 of 20 steps passed (1 with a warning), 1 failed, 4 skipped, 2 not tested` */
+/**
+ * `13 of 14 steps passed (1 with a warning), 1 failed, 2 more not tested, 4 skipped`
+ *
+ * The total is that of the steps with a result.
+ */
 export function tallyOf(rows: readonly StepResult[]): string {
-  const steps = accountOf(rows);
+  const steps = accountOf(rows).filter(appliesToSystem);
   const countOf = (status: StepStatus) => steps.filter((step) => step.status === status).length;
+  const leftOutBy = (cause: OmissionCause) => steps.filter(({ row }) => row.cause === cause).length;
+  const [passed, failed] = [countOf('passed'), countOf('failed')];
   const warnings = steps.filter(({ row }) => row.outcome === 'warning').length;
   const warned = warnings === 0 ? '' : ` (${warnings} with a warning)`;
-  const total = `${grouped(steps.length)} ${steps.length === 1 ? 'step' : 'steps'}`;
-  const others = (['failed', 'skipped', 'not-tested'] as const)
-    .filter((status) => countOf(status) > 0)
-    .map((status) => `${grouped(countOf(status))} ${status.replace('-', ' ')}`);
-  return [`${grouped(countOf('passed'))} of ${total} passed${warned}`, ...others].join(', ');
+  const total = `${grouped(passed + failed)} ${passed + failed === 1 ? 'step' : 'steps'}`;
+  const others = Object.entries({
+    'not tested': countOf('not-tested'),
+    skipped: leftOutBy('skipped'),
+    'left for a deeper sweep': leftOutBy('depth'),
+  })
+    .filter(([, count]) => count > 0)
+    .map(([label, count], index) => `${grouped(count)} ${index === 0 ? 'more ' : ''}${label}`);
+  return [
+    `${grouped(passed)} of ${total} passed${warned}`,
+    ...(failed > 0 ? [`${grouped(failed)} failed`] : []),
+    ...others,
+  ].join(', ');
 }
+
+/** Steps that cannot run, or that the system need not survive, are in no total. */
+export const appliesToSystem = (step: CountedStep): boolean =>
+  !isImpossible(step) && step.row.cause !== 'unpromised';
+
+/** The system or the host lacks what the step needs, such as a leader, a disk or a privilege. */
+export const isImpossible = ({ row }: CountedStep): boolean =>
+  row.outcome === 'not-tried' && (row.cause ?? 'impossible') === 'impossible';
 
 /** The type of the note that says what to do about required steps that were not tested. */
 export const stepRemedy = 'step-remedy';

@@ -55,6 +55,8 @@ export interface StepResult extends SweepStep {
   readonly failed?: number;
   /** From healing until every action worked at every instance. */
   readonly recoverySeconds?: number;
+  /** The longest period in which requests failed and none was served. Absent if there was none. */
+  readonly outageSeconds?: number;
   /** In a cluster's sweep, the evidence that its condition was met, and what was read after it. */
   readonly observed?: string;
   readonly audit?: StepAudit;
@@ -148,8 +150,11 @@ export const scenarioGroupsOf = (steps: readonly StepResult[]): [string, StepRes
   ),
 ];
 
+/** The id of the row that lists the nemeses without a step. It describes dsp, and not the system. */
+export const unusedNemeses = 'other-faults';
+
 export const notTriedOf = (steps: readonly StepResult[]): StepResult[] =>
-  steps.filter(({ outcome }) => outcome === 'not-tried');
+  steps.filter(({ id, outcome }) => outcome === 'not-tried' && id !== unusedNemeses);
 
 export const notTriedText = ({ fault, target, why }: Omit<StepResult, 'outcome'>): string =>
   `${fault}${target === '' ? '' : ` (${target})`}: ${why}`;

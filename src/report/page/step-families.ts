@@ -1,6 +1,11 @@
 /** Divides the steps of a sweep into the families by which the page draws and lists them. */
 import { accountOf, type CountedStep } from '../../core/findings/sweep-account.ts';
-import { isCalm, type StepResult, type StepStatus } from '../../core/findings/sweep-table.ts';
+import {
+  isCalm,
+  notTriedOf,
+  type StepResult,
+  type StepStatus,
+} from '../../core/findings/sweep-table.ts';
 import type { OmissionCause } from '../../core/model/sweep.ts';
 
 export interface StepFamily {
@@ -27,10 +32,7 @@ export function familiesOf(rows: readonly StepResult[]): StepFamily[] {
 
 /** The rows for something that no step covers, such as snapshots that never happened. */
 export const blindSpotsOf = (rows: readonly StepResult[]): StepResult[] =>
-  rows.filter(
-    ({ outcome, cause, steps = [] }) =>
-      outcome === 'not-tried' && cause !== 'equal' && steps.length === 0,
-  );
+  notTriedOf(rows).filter(({ cause, steps = [] }) => cause !== 'equal' && steps.length === 0);
 
 const leftOutFamilies: Readonly<Record<OmissionCause, string>> = {
   skipped: 'skipped by you',

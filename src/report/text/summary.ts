@@ -21,6 +21,7 @@ import { bugReportMarkdown } from './bug-report.ts';
 import { repeatsExactly } from './command-labels.ts';
 import { explanationOf } from './explanation.ts';
 import { explorationMarkdown } from './explore-lines.ts';
+import { faultMatrix, outageText } from './fault-matrix.ts';
 import { intentLines } from './intent-lines.ts';
 import { interleavingLines } from './interleaving-lines.ts';
 import { runName, verdictWords, type JudgedRun } from './judged-run.ts';
@@ -86,6 +87,7 @@ function loadMarkdown({ folder, plan, verdict }: JudgedRun): string[] {
     ...(statements.length === 0 ? [] : [codeBlock(statements.join('\n'), 'text')]),
     ...(intent.length === 0 ? [] : [codeBlock(intent.join('\n'), 'text')]),
     ...findings(verdict),
+    ...(verdict.verdict === 'valid' ? faultsMarkdown(verdict, plan) : []),
     ...promisesMarkdown(verdict),
     ...sweepMarkdown(verdict.sweep ?? []),
     ...(verdict.sweepPoints
@@ -105,6 +107,15 @@ function loadMarkdown({ folder, plan, verdict }: JudgedRun): string[] {
     ),
     ...patternsMarkdown(verdict.checks),
     checks(verdict),
+  ];
+}
+
+function faultsMarkdown({ sweep = [] }: VerdictFile, plan: JudgedRun['plan']): string[] {
+  const [header, ...rows] = faultMatrix(sweep, plan);
+  const outage = outageText(sweep);
+  return [
+    ...(header === undefined ? [] : [markdownTable(header, rows)]),
+    ...(outage === undefined ? [] : [markdownText(`Outages: ${outage}.`)]),
   ];
 }
 

@@ -18,6 +18,7 @@ const wide = /[\u1100-\u115f\u2329\u232a\u2630-\u2637\u2e80-\u{10ffff}\p{Emoji_P
 /** An upper bound of the terminal's columns: exact for ASCII, CJK and single emoji. */
 export const widthOf = (text: string): number => text.replaceAll(wide, '..').length;
 
+/** Cuts between words. Only a word that is wider than a whole line is cut itself. */
 export function cutToWidth(text: string, columns: number): string {
   if (widthOf(text) <= columns) return text;
   let kept = '';
@@ -25,5 +26,8 @@ export function cutToWidth(text: string, columns: number): string {
     if (widthOf(kept + character) + 1 > columns) break;
     kept += character;
   }
-  return `${kept}…`;
+  const wordStart = kept.lastIndexOf(' ') + 1;
+  const words = kept.slice(0, wordStart).trimEnd();
+  const [word = ''] = text.slice(wordStart).split(' ', 1);
+  return words === '' || widthOf(word) > columns ? `${kept}…` : `${words} …`;
 }

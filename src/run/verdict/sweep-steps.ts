@@ -65,7 +65,7 @@ export function stepResults(
   );
   const spans = stepSpans(marks);
   const ran = spans.map((span, index): StepResult => {
-    const { requests, failed } = counts[index]!;
+    const { requests, failed, outageSeconds } = counts[index]!;
     const ofStep = findings.filter(
       (finding) => finding.step === span.id && spanOfFinding(finding, spans) === span,
     );
@@ -82,6 +82,7 @@ export function stepResults(
     const recovery = Number.isFinite(seconds) && present({ recoverySeconds: seconds });
     const observed = span.ended?.observed;
     const evidence = present({
+      outageSeconds,
       observed: typeof observed === 'string' ? observed : undefined,
       audit: auditIn(span),
       promises: span.ended?.promises && namesIn(span.ended.promises),

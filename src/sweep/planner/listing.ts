@@ -1,6 +1,6 @@
 /** Lists the steps of a sweep before anything runs, for `--list` and `--dry-run`. */
 import { statusText } from '../../core/findings/sweep-account.ts';
-import { notTriedText } from '../../core/findings/sweep-table.ts';
+import { notTriedText, unusedNemeses } from '../../core/findings/sweep-table.ts';
 import { calmStep } from '../../core/model/sweep.ts';
 import { furtherWorkloadsOf } from '../../run/promises/needed-workloads.ts';
 import { conditionOf } from '../step-spec.ts';
@@ -25,7 +25,7 @@ export function listSteps(catalogue: Catalogue, system: SweptSystem): string[] {
   const width = Math.max(...rows.map(({ id }) => id.length));
   // Which faults apply to roles depends on their traffic.
   const uncovered = uncoveredBy(catalogue, system).filter(
-    ({ id }) => !plan.roles || id !== 'other-faults',
+    ({ id }) => !plan.roles || id !== unusedNemeses,
   );
   return [
     `The steps of ${share ? 'this shard' : 'the sweep'}, and what each must observe:`,

@@ -1,5 +1,6 @@
 /** Lists what no step of a whole sweep covers, so that every nemesis is either run or named. */
 import { nemeses } from '../../../nemeses/registry.ts';
+import { unusedNemeses } from '../../core/findings/sweep-table.ts';
 import { commandLoadOf } from '../../core/model/command-load.ts';
 import { unsweptFaults } from '../../run/sweeps/unswept-faults.ts';
 import { familiesOf, untriedStep, type UntriedSteps } from '../step-spec.ts';
@@ -22,5 +23,5 @@ export function uncoveredBy(catalogue: Catalogue, system: SweptSystem): UntriedS
   ]);
   const others = Object.keys(nemeses).filter((family) => !covered.has(family));
   const why = 'no step of this sweep injects them; try --nemesis NAME';
-  return [...listed, untriedStep('other-faults', others.join(', '), why)];
+  return [...listed, untriedStep(unusedNemeses, others.join(', '), why)];
 }

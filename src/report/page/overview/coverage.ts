@@ -1,5 +1,6 @@
 /** Counts what a run has and has not tested, for the picture on the first screen. */
 import { effectNotes, notTested } from '../../../core/findings/effect-notes.ts';
+import { accountOf, appliesToSystem } from '../../../core/findings/sweep-account.ts';
 import type { StepResult, StepStatus } from '../../../core/findings/sweep-table.ts';
 import type { TriedCounts } from '../../../core/model/sweep.ts';
 import type { Report, ReportFault } from '../../model.ts';
@@ -22,7 +23,7 @@ export interface Bar {
 
 export interface Coverage {
   readonly totals: readonly Bar[];
-  /** The first total, divided by family. */
+  /** The steps by family, also those that do not apply to the system. */
   readonly families: readonly Bar[];
   /** The names of what no step covers. */
   readonly blindSpots: readonly string[];
@@ -76,7 +77,9 @@ function sweepCoverage(
     name,
     statuses: steps.map(({ status }) => status),
   }));
-  const all = families.flatMap(({ statuses }) => statuses);
+  const all = accountOf(rows)
+    .filter(appliesToSystem)
+    .map(({ status }) => status);
   const isSelection = plan.some(({ name }) => /^options\.sweep\.(only|scenario)$/.test(name));
   return {
     totals: [

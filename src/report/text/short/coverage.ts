@@ -3,12 +3,13 @@ import { labelledEffectNotes } from '../../../core/findings/effect-notes.ts';
 import {
   accountOf,
   type CountedStep,
+  isImpossible,
   reasonOf,
   statusOf,
   stepIdsOf,
 } from '../../../core/findings/sweep-account.ts';
 import { notTriedOf, type StepStatus } from '../../../core/findings/sweep-table.ts';
-import type { TriedCounts } from '../../../core/model/sweep.ts';
+import { omissionCauses, type TriedCounts } from '../../../core/model/sweep.ts';
 import { grouped } from '../../../core/text/numbers.ts';
 import type { VerdictFile } from '../../../store/verdict-file.ts';
 import { type JudgedInvariant, patternResults } from '../pattern-results.ts';
@@ -17,6 +18,7 @@ import { type Block, ranks } from './fit.ts';
 import type { Layout, Row } from './layout.ts';
 
 const notTested = 'not tested';
+const namedMax = 3;
 
 /** Every kind of gap has a line at `rank`. */
 export function coverageBlocks(verdict: VerdictFile, layout: Layout, rank: number): Block[] {
@@ -25,16 +27,19 @@ export function coverageBlocks(verdict: VerdictFile, layout: Layout, rank: numbe
   // The headline of an unknown run already gives the reason of its untested step.
   const isNew = ([, text]: Row): boolean =>
     !verdict.summary.includes(text.replace(': ', ' was not tested: '));
+  const untested = stepsWith(verdict, 'not-tested');
+  const planned = untested.filter((step) => !isImpossible(step));
   return [
     layout.growingRow(heldRow(verdict), rank + ranks.important),
     layout.list(notesOf('checked'), rank + ranks.useful),
     layout.list(notesOf('assumed', 'declared'), rank),
-    layout.growingRow(stepsRow(verdict, 'not-tested'), rank),
+    layout.growingRow(stepsRow(notTested, planned, verdict), rank),
     layout.growingRow(pointsRow(verdict), rank),
     layout.growingRow(unjudgedRow(verdict), rank),
     layout.growingRow(blindSpotsRow(verdict), rank),
     layout.list(notesOf(notTested).filter(isNew), rank),
-    layout.growingRow(stepsRow(verdict, 'skipped'), rank),
+    layout.growingRow(impossibleRow(untested.filter(isImpossible), verdict), rank),
+    layout.list(skippedRows(verdict), rank),
   ];
 }
 
@@ -45,14 +50,41 @@ export const stepsWith = ({ sweep = [] }: VerdictFile, status: StepStatus): Coun
  * Steps with one reason are listed after it, unless the headline has it. Several reasons would not
  * fit beside the names.
  */
-function stepsRow(verdict: VerdictFile, status: StepStatus): Row | undefined {
-  const steps = stepsWith(verdict, status);
+function stepsRow(
+  label: string,
+  steps: readonly CountedStep[],
+  verdict: VerdictFile,
+): Row | undefined {
   if (steps.length === 0) return undefined;
   const [reason, ...others] = new Set(steps.map(({ row }) => reasonOf(row)));
   const isShared = reason !== undefined && others.length === 0;
   const why = isShared && !verdict.summary.includes(reason) ? ` (${reason})` : '';
   const text = `${quantity(steps.length, 'step')}${why}: ${familiesFirst(steps).join(', ')}`;
-  return [status.replace('-', ' '), text];
+  return [label, text];
+}
+
+/** The reasons describe the system, and the names of these steps would only describe dsp. */
+function impossibleRow(steps: readonly CountedStep[], { summary }: VerdictFile): Row | undefined {
+  const reasons = Map.groupBy(steps, ({ row }) => reasonOf(row) ?? '')
+    .entries()
+    .filter(([reason]) => !summary.includes(reason))
+    .toArray()
+    .toSorted(([, a], [, b]) => b.length - a.length)
+    .map(([reason, { length }]) => `${quantity(length, 'step')}: ${reason}`);
+  return reasons.length === 0 ? undefined : ['cannot run', reasons.join('; ')];
+}
+
+/** A row for each reason, the user's own choices first. A depth leaves out too many to name. */
+function skippedRows(verdict: VerdictFile): Row[] {
+  const rankOf = ({ row }: CountedStep): number => omissionCauses.indexOf(row.cause!);
+  const steps = stepsWith(verdict, 'skipped').toSorted((a, b) => rankOf(a) - rankOf(b));
+  return Array.from(
+    Map.groupBy(steps, ({ row }) => reasonOf(row)),
+    ([reason, same]): Row =>
+      same.length > namedMax && same[0]!.row.cause === 'depth'
+        ? ['skipped', `${quantity(same.length, 'step')} (${reason})`]
+        : stepsRow('skipped', same, verdict)!,
+  );
 }
 
 /** The first step of each fault comes first, so that a cut list still names them all. */

@@ -54,6 +54,20 @@ export class Layout {
     return [labelled(label, first!.text), ...rest];
   }
 
+  /** The first row is the header. The first column is cut if the others need its room. */
+  table(rows: readonly (readonly string[])[]): Line[] {
+    const [labelsWidth = 0, ...widths] = (rows[0] ?? []).map((_, column) =>
+      Math.max(...rows.map((row) => widthOf(row[column]!))),
+    );
+    const room = widths.reduce((left, width) => left - width - 2, this.width - 2);
+    const width = Math.min(labelsWidth, Math.max(labelWidth, room));
+    return rows.map(([label = '', ...cells], index) => {
+      const figures = cells.map((cell, column) => cell.padStart(widths[column]!));
+      const text = ['', cutToWidth(label, width).padEnd(width), ...figures].join('  ');
+      return index === 0 ? { text, mark: { word: text.trim(), style: 'dim' } } : { text };
+    });
+  }
+
   /** Never cut or wrapped, so that it can be copied. */
   command([label, command]: Row, rank: number): Block {
     return [{ rank, lines: [labelled(label, `  ${label.padEnd(labelWidth)} ${command}`)] }];

@@ -61,11 +61,15 @@ const sweepPoints = {
 describe('a pass', () => {
   test('has each promise, what was not tested, and the setting that would test most', () => {
     const run = judgedRun({
-      summary: '40 of 43 steps passed',
+      summary: '41 of 41 steps passed',
       promises: [promise('durability'), promise('watches', { status: 'not-tested', why: 'none' })],
       sweep: [
         ...passedSteps,
+        step('pause:leader', { outageSeconds: 2.25 }),
         step('old-entry:leader', { outcome: 'hit-nothing', why: 'it was not reached' }),
+        omitted(29, 'impossible', 'it needs 5 nodes'),
+        omitted(118, 'depth', 'too deep'),
+        step('other-faults', { outcome: 'not-tried', fault: 'vanish', why: 'no step' }),
         omitted(2, 'skipped', 'skipped by sweep.skip'),
         step('torn-writes', { outcome: 'not-tried', fault: 'torn writes', why: 'all are small' }),
       ],

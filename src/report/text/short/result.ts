@@ -1,7 +1,8 @@
 /**
- * The result of a run on one screen. A pass has the verdict, each promise, what was not tested and
- * the setting that would test most. A failure opens with its finding. Whatever is cut is counted,
- * and `dsp show` has it. Callers must escape control characters (`src/cli/output.ts`).
+ * The result of a run on one screen. A pass has the verdict, a table of its faults, each promise,
+ * the longest outage, what was not tested and the setting that would test most. A failure opens
+ * with its finding. Whatever is cut is counted, and `dsp show` has it. Callers must escape control
+ * characters (`src/cli/output.ts`).
  */
 import {
   promiseLabel,
@@ -16,6 +17,7 @@ import { scenarioText } from '../../wording/step-text.ts';
 import { unreadNotes } from '../../wording/unread-notes.ts';
 import { findingCommands } from '../command-labels.ts';
 import { shownTrial } from '../exploration.ts';
+import { faultMatrix, outageText } from '../fault-matrix.ts';
 import type { JudgedRun } from '../judged-run.ts';
 import { searchFindingRows, searchProblemRows, searchRows } from '../search-lines.ts';
 import {
@@ -37,6 +39,7 @@ import { fixedBlock, Layout, type Row } from './layout.ts';
 import { nextSettingOf } from './next-setting.ts';
 import { join } from 'node:path';
 
+/** A pass has its table of faults besides, which has a header and at most seven rows. */
 export const linesMax = { pass: 20, failure: 40 } as const;
 
 /** `more` are further rows of commands or figures, which are always shown. */
@@ -48,21 +51,25 @@ export function shortResult(
 ): string[] {
   const layout = new Layout(columns);
   const hasPassed = run.verdict.verdict === 'valid';
+  const table = hasPassed ? layout.table(faultMatrix(run.verdict.sweep ?? [], run.plan)) : [];
   const blocks = [
     ...headlineBlocks(run, layout),
+    [{ rank: ranks.essential, lines: table }],
     ...(hasPassed ? passBlocks(run, layout) : failureBlocks(run, layout)),
     ...commandBlocks(run, more, layout),
   ];
-  const lines = fit(blocks, hasPassed ? linesMax.pass : linesMax.failure, layout.width);
-  return lines.map((line) => painted(line, paint));
+  const height = hasPassed ? linesMax.pass + table.length : linesMax.failure;
+  return fit(blocks, height, layout.width).map((line) => painted(line, paint));
 }
 
 function passBlocks(run: JudgedRun, layout: Layout): Block[] {
   const next = nextSettingOf(run);
+  const outage = outageText(run.verdict.sweep ?? []);
   return [
     triesBlock(run.verdict, layout),
     ...searchBlocks(run.verdict, layout),
     promisesBlock(run.verdict.promises ?? [], layout),
+    layout.growingRow(outage === undefined ? undefined : ['outage', outage], ranks.essential),
     layout.list(warningRows(run.verdict), ranks.essential, 2),
     ...gapBlocks(run, layout, ranks.essential),
     layout.growingRow(next === undefined ? undefined : ['test more', next], ranks.essential),

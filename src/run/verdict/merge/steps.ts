@@ -82,7 +82,12 @@ function decidingResult(results: readonly StepResult[]): StepResult {
       .filter((step) => [statusOf(first), 'passed'].includes(statusOf(step)))
       .flatMap((step) => step.promises ?? []),
   );
-  const deciding = promises.size === 0 ? first : { ...first, promises: [...promises] };
+  const outages = results.flatMap(({ outageSeconds }) => outageSeconds ?? []);
+  const deciding = {
+    ...first,
+    ...(promises.size > 0 && { promises: [...promises] }),
+    ...(outages.length > 0 && { outageSeconds: Math.max(...outages) }),
+  };
   if (results.some(({ tries }) => tries)) return { ...deciding, ...totalsOfTries(results) };
   // A fresh cluster tries the states of a point that a failure has left.
   const states = results.flatMap((step) => step.states ?? []);
