@@ -1,6 +1,6 @@
 /**
  * Measures the longest outage in a stream of clients' entries: a period in which at least one
- * request failed and none was served. A refusal, such as a failed compare-and-set, counts as served.
+ * request failed and none was served. A refusal, as of a compare-and-set, counts as served.
  */
 import { isResponse } from '../../checkers/availability/error-classes.ts';
 import type { Entry } from '../core/history/entry.ts';

@@ -1,7 +1,9 @@
 /** `dsp sweep`: tries every fault, one step at a time. It equals `dsp test --nemesis sweep`. */
 import { Flags } from '@oclif/core';
+import { present } from '../../core/data/present.ts';
 import { usageError } from '../../core/errors.ts';
 import { sweepCommand } from '../../core/model/command-load.ts';
+import { defaultRecoveryBoundSeconds, patienceSeconds } from '../../core/model/plan.ts';
 import { sweepName } from '../../core/model/sweep.ts';
 import { commandLine } from '../../core/text/shell-quoting.ts';
 import { DspCommand } from '../command.ts';
@@ -18,7 +20,16 @@ const ownSummaries = {
   concurrency: 'client threads: a number, or a multiple of the nodes such as 2n [automatic]',
   rate: 'operations per second of all clients together; max for no limit [automatic]',
   'time-limit': 'seconds for all steps; any that are left make the verdict unknown [none]',
-  'operation-timeout-ms': 'how long a client waits for a response [automatic]',
+  'operation-timeout-ms': 'how long a client waits for a response [2000; automatic for a service]',
+  'recovery-bound-seconds': `how long a failover or a recovery may take [${patienceSeconds}, with a warning after ${defaultRecoveryBoundSeconds}]`,
+  workload:
+    'what clients do (dsp list workloads); all for each that the system can run [register, then those that the promises need]',
+};
+
+/** The examples of `dsp test` are its defaults, and would read as those of a sweep. */
+const ownExamples: Readonly<Record<string, string>> = {
+  'time-limit': '3600',
+  'recovery-bound-seconds': String(patienceSeconds),
 };
 
 const { only, skip, tries, depth, 'budget-seconds': budget, ...otherFlags } = Test.flags;
@@ -59,7 +70,7 @@ export class Sweep extends DspCommand {
     ...Object.fromEntries(
       Object.entries(ownSummaries).map(([name, summary]) => [
         name,
-        { ...settingFlags[name]!, summary },
+        { ...settingFlags[name]!, summary, ...present({ helpValue: ownExamples[name] }) },
       ]),
     ),
   };

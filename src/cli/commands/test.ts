@@ -159,9 +159,11 @@ export async function runTest(typed: TestFlags): Promise<number> {
   if (flags['dry-run']) {
     const plan = plans.first;
     const { announce } = await import('../announce.ts');
+    const { sweepDefaultLines } = await import('../sweep-defaults.ts');
     announce(cells ?? [plan], definitions);
     printJson(cells ?? plan);
-    if (!flags.quiet) printMessage(stepLinesOf(plan, division, definitions));
+    if (!flags.quiet)
+      printMessage([...stepLinesOf(plan, division, definitions), ...sweepDefaultLines(plan)]);
     return exitStatus.valid;
   }
   const checkDeterminism = flags['check-determinism'] ?? false;

@@ -19,10 +19,3 @@ export function timeText(
   const duration = seconds > 120 ? `${Math.ceil(seconds / 60)} min` : `${seconds} s`;
   return `${elapsed}, ${estimatedSeconds <= allowedSeconds ? 'about' : 'at most'} ${duration} left`;
 }
-
-/** The share of the time that has passed. It stands still while an estimate grows. */
-export function steadyShare(): (elapsedSeconds: number, secondsLeft?: number) => number {
-  let share = 0;
-  return (elapsedSeconds, secondsLeft = Infinity) =>
-    (share = Math.max(share, elapsedSeconds / (elapsedSeconds + secondsLeft) || 0));
-}

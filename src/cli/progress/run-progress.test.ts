@@ -24,24 +24,21 @@ function follow(plan: Plan, ...moments: [seconds: number, step?: ShownStep][]) {
   return { step: last.step, live: lineOf(true), logged: lineOf(false) };
 }
 
-test('a sweep has a bar on a terminal, and the step with the time left in a log', () => {
+test('a sweep has a bar on a terminal, and the step in a log, but no estimate of the time left', () => {
   const { live, logged } = follow(
     { ...random, sweep: { fixed: [] } },
     [0, { name: 'kill:all', workLeft: 80 }],
     [20, { name: 'pause:leader', workLeft: 60 }],
   );
-  expect(logged).toBe('20 s, about 60 s left · pause:leader');
-  expect(live).toBe(`[#####---------------] 20 s, about 60 s left · pause:leader · ${figures}`);
+  expect(logged).toBe('20 s · pause:leader');
+  expect(live).toBe(`[#####---------------] 20 s · pause:leader · ${figures}`);
 });
 
-test('a sweep that has left its steps promises no more time', () => {
-  const { logged } = follow(
-    { ...random, sweep: { fixed: [] } },
-    [0, { name: 'kill:all', workLeft: 80 }],
-    [20, { name: 'pause:leader', workLeft: 60 }],
-    [25],
-  );
-  expect(logged).toBe('25 s · load');
+test('a sweep shows the rest of its time limit until it has left its steps', () => {
+  const plan: Plan = { ...random, timeLimitSeconds: 60, sweep: { fixed: ['timeLimitSeconds'] } };
+  const inStep = follow(plan, [0], [20, { name: 'pause:leader', workLeft: 60 }]);
+  expect(inStep.logged).toBe('20 s, at most 40 s left · pause:leader');
+  expect(follow(plan, [0], [25]).logged).toBe('25 s · load');
 });
 
 test('the trials of crash images are one step', () => {
@@ -60,7 +57,7 @@ test('virtual seconds are not shown as time left', () => {
   expect(follow({ ...random, runtime: 'sim' }, [4], [19]).live).not.toContain('left');
 });
 
-test('shards end with the slowest, and a log names the step that has just begun', () => {
+test('the bar of shards is that of the slowest, and a log names the step that has just begun', () => {
   let now = 0;
   const progress = new ShardsProgress(2, () => now);
   const lineOf = (isLive: boolean): string => progress.lineOf(progress.snapshot(), isLive);
@@ -70,6 +67,6 @@ test('shards end with the slowest, and a log names the step that has just begun'
   now = 20;
   progress.noteStep('shard 2/2', 'storm:all', 60);
   progress.noteStep('shard 1/2', 'kill:all', 30);
-  expect(lineOf(false)).toBe('20 s, about 60 s left · shard 2/2: storm:all');
-  expect(lineOf(true)).toBe('[#####---------------] 20 s, about 60 s left · kill:all · storm:all');
+  expect(lineOf(false)).toBe('20 s · shard 2/2: storm:all');
+  expect(lineOf(true)).toBe('[#####---------------] 20 s · kill:all · storm:all');
 });

@@ -4,10 +4,10 @@ import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { ExploreProgress } from '../../core/seams/exploration-watch.ts';
 import type { RunSnapshot } from '../../run/watch.ts';
-import { barText, steadyShare, timeText } from './bar.ts';
-import { Forecast } from './forecast.ts';
+import { barText, timeText } from './bar.ts';
 import type { ProgressSnapshot } from './snapshot.ts';
 import { explorationLine, loadFigures, statusLine } from './status.ts';
+import { WorkShare } from './work-share.ts';
 
 export interface RunProgressSnapshot extends ProgressSnapshot {
   readonly run: RunSnapshot;
@@ -19,8 +19,7 @@ export class RunProgress {
   readonly #plan: Plan;
   readonly #limitSeconds: number;
   readonly #clock: () => number;
-  readonly #forecast = new Forecast();
-  readonly #shareOf = steadyShare();
+  readonly #share = new WorkShare();
   readonly #subjects = new Set<string>();
   #loadStartSeconds: number | undefined;
 
@@ -36,7 +35,7 @@ export class RunProgress {
     const mode = modeNameOf(this.#plan);
     if (mode === 'random') return { step: run.step, elapsedSeconds: run.elapsedSeconds, run };
     const elapsedSeconds = this.#clock();
-    this.#forecast.note(run.progress?.step?.workLeft, elapsedSeconds);
+    this.#share.note(run.progress?.step?.workLeft);
     // An exploration returns to each subject in every round, which is not a new step.
     if (this.explored?.subject) this.#subjects.add(this.explored.subject);
     const subject = run.step === 'load' ? [...this.#subjects].at(-1) : undefined;
@@ -59,7 +58,7 @@ export class RunProgress {
     }
   }
 
-  /** `65 s, about 9 min left · kill:leader`, and on a terminal with a bar and the load. */
+  /** `65 s · kill:leader`, and on a terminal with a bar and the load. */
   #sweepLine(
     earlier: RunProgressSnapshot | undefined,
     { step, elapsedSeconds, run }: RunProgressSnapshot,
@@ -67,12 +66,12 @@ export class RunProgress {
   ): string {
     // Between steps, it is not known whether the sweep goes on or has stopped at a violation.
     const isInStep = run.progress?.step !== undefined;
-    const left = isInStep ? this.#forecast.secondsLeft(elapsedSeconds) : undefined;
-    const time = timeText(elapsedSeconds, left, isInStep ? this.#allowedSeconds(run) : Infinity);
+    const allowedSeconds = isInStep ? this.#allowedSeconds(run) : Infinity;
+    const time = timeText(elapsedSeconds, Infinity, allowedSeconds);
     const detail = run.progress?.step?.detail;
     const name = detail === undefined ? step : `${step}, ${detail}`;
     if (!isLive) return `${time} · ${name}`;
-    const bar = barText(this.#shareOf(elapsedSeconds, left));
+    const bar = barText(this.#share.value);
     const load = run.step === 'load' ? loadFigures(earlier?.run, run) : [];
     return [`${bar} ${time}`, name, ...load].join(' · ');
   }

@@ -1,20 +1,21 @@
 /** The progress of a sweep's shards on one line. */
-import { barText, steadyShare, timeText } from '../progress/bar.ts';
-import { Forecast } from '../progress/forecast.ts';
+import { barText, timeText } from '../progress/bar.ts';
 import type { ProgressSnapshot } from '../progress/snapshot.ts';
+import { WorkShare } from '../progress/work-share.ts';
 
 interface RunningShard {
-  readonly forecast: Forecast;
+  readonly share: WorkShare;
   step: string;
 }
 
 export class ShardsProgress {
   readonly #planned: number;
   readonly #clock: () => number;
-  readonly #shareOf = steadyShare();
   /** By label. Shards on other machines report only their end. */
   readonly #running = new Map<string, RunningShard>();
   #finished = 0;
+  /** That of the slowest shard. It stands still until a new job has caught up. */
+  #share = 0;
   #latest: string | undefined;
 
   /** `clock` has the seconds since the start. */
@@ -24,9 +25,11 @@ export class ShardsProgress {
   }
 
   noteStep(label: string, step: string, workLeft: number | undefined): void {
-    const shard = this.#running.get(label) ?? { forecast: new Forecast(), step: '' };
+    const shard = this.#running.get(label) ?? { share: new WorkShare(), step: '' };
     this.#running.set(label, shard);
-    shard.forecast.note(workLeft, this.#clock());
+    shard.share.note(workLeft);
+    const shares = Array.from(this.#running.values(), ({ share }) => share.value);
+    this.#share = Math.max(this.#share, Math.min(...shares));
     if (shard.step !== step) this.#latest = `${label}: ${step}`;
     shard.step = step;
   }
@@ -47,15 +50,11 @@ export class ShardsProgress {
   /** A log has the step that has just begun, and a terminal those of all shards. */
   lineOf({ step, elapsedSeconds }: ProgressSnapshot, isLive: boolean): string {
     const shards = [...this.#running.values()];
-    const estimates = shards.map(
-      ({ forecast }) => forecast.secondsLeft(elapsedSeconds) ?? Infinity,
-    );
-    const left = shards.length === 0 ? Infinity : Math.max(...estimates);
-    const time = timeText(elapsedSeconds, left);
+    const time = timeText(elapsedSeconds);
     if (!isLive) return `${time} · ${step}`;
     if (shards.length === 0)
       return `${barText(Math.min(1, this.#finished / this.#planned))} ${time} · ${this.#countText()}`;
-    const bar = barText(this.#shareOf(elapsedSeconds, left));
+    const bar = barText(this.#share);
     return [`${bar} ${time}`, ...shards.map((shard) => shard.step)].join(' · ');
   }
 

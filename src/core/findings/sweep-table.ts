@@ -150,7 +150,7 @@ export const scenarioGroupsOf = (steps: readonly StepResult[]): [string, StepRes
   ),
 ];
 
-/** The id of the row that lists the nemeses without a step. It describes dsp, and not the system. */
+/** The id of the row that lists the nemeses without a step. It says nothing of the system. */
 export const unusedNemeses = 'other-faults';
 
 export const notTriedOf = (steps: readonly StepResult[]): StepResult[] =>

@@ -11,7 +11,8 @@ const step = (id: string, more: Partial<StepResult> = {}): StepResult => ({
   ...more,
 });
 
-const withRoles = (...names: string[]) => ({ roles: names.map((name) => ({ name })) }) as Plan;
+const withRoles = (...names: string[]) =>
+  ({ roles: names.map((name) => ({ name })) }) as unknown as Plan;
 const linesOf = (steps: StepResult[], plan: Pick<Plan, 'roles'>): string[] =>
   faultMatrix(steps, plan).map((row) => row.join(' | '));
 

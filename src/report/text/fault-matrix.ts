@@ -1,4 +1,4 @@
-/** What a sweep has put the system through: its steps by role and kind of fault, and its outages. */
+/** Summarises a sweep: its steps by role and kind of fault, and its longest outage. */
 import { accountOf, type CountedStep } from '../../core/findings/sweep-account.ts';
 import { isCalm, type StepResult } from '../../core/findings/sweep-table.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -9,7 +9,7 @@ const basicKinds = {
   crash: /\b(kill|restart|succession)\b/,
   'power loss': /\b(power-loss|crash-images|write-during-sync)\b/,
   pause: /\bpause\b/,
-  network: /\b(partition|cut|link|reply|reset|outage|unreachable|name|address)\b|^slow$/,
+  network: /\b(partition|cut|link|reply|reset|outage|unreachable|catch-up|name|address)\b|^slow$/,
   clock: /\bclock\b/,
   disk: /\b(disk|sync|file|bit)\b/,
 };
@@ -46,7 +46,8 @@ export function outageText(sweep: readonly StepResult[]): string | undefined {
 
 function kindOf({ id, fault, group, isScenario }: StepResult): string {
   // The id of a step at a crash point begins with what leads to that point.
-  if (group?.startsWith('crash points')) return /^(fail|hold)-/.test(fault) ? 'disk' : 'power loss';
+  const isAtPoint = group === 'first start' || group?.startsWith('crash points');
+  if (isAtPoint) return /^(fail|hold)-/.test(fault) ? 'disk' : 'power loss';
   const name = id.split(':', 1)[0]!;
   if (name.includes('+')) return 'mixed';
   const [kind] = Object.entries(basicKinds).find(([, words]) => words.test(name)) ?? [];

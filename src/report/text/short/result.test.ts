@@ -77,16 +77,22 @@ describe('a pass', () => {
       findings: [warning('slow', 'n1 took 19 s to recover'), note('not-tested', 'retry storms')],
     });
     expect(textOf(run)).toMatchInlineSnapshot(`
-      "valid: 40 of 43 steps passed
+      "valid: 41 of 41 steps passed
+        steps passed  crash  power loss  pause  network  clock  disk  other
+        leader            –           –      1        –      –     –    0/1
+        cluster          40           –      –        –      –     –      –
         promise    durability: true  held in 1 step
         promise    watches: true     not tested: none
+        outage     the longest was 2.3 s with no request served, in step pause:leader
         warning    n1 took 19 s to recover
         not tested 1 step (it was not reached): old-entry:leader
         not tested 762 of 812 crash points (94 %), and 4,291 of 4,315 crash states (99 %)
         not tested torn writes
         not tested retry storms
+        cannot run 29 steps: it needs 5 nodes
         skipped    2 steps (skipped by sweep.skip): skipped:0, skipped:1
-        test more  --depth all tries the crash points that are left
+        skipped    118 steps (too deep)
+        test more  --depth all runs 118 more steps
         1 check passed · seed 42
         terms      dsp explain NAME
         details    dsp show results/run
