@@ -25,7 +25,6 @@ import { observeClock, type ObservedClock } from './clock-readings.ts';
 import { clocksOf } from './clocks-and-disks.ts';
 import { runningNodes } from './leader.ts';
 import { choice } from './options.ts';
-import { nodeAimFields } from './schema/common.ts';
 
 /** These have had a drift or a strobe, whose end takes the whole second to verify. */
 const unsteadyClocks = new WeakSet<Clocks>();
@@ -34,24 +33,6 @@ export const clock = hostFaultNemesis<ClockFault, ObservedClock>({
   family: 'clock',
   description: `skews the clocks of nodes (modes: ${clockModes.join(', ')}; ${clockBounds})`,
   needs: ['clocks.offset', 'clocks.drift', 'clocks.strobe'],
-  schema: {
-    variants(names) {
-      const aim = nodeAimFields(names);
-      const offsetMs = z.number().describe('how far the wall clock is ahead; negative for behind');
-      const rate = z.number().positive().describe('the speed of the clocks; 1 is correct');
-      const periodMs = z.number().positive().describe('the period of the jumps');
-      return [
-        { ...aim, mode: z.literal('offset').describe('the clock jumps once'), offsetMs },
-        { ...aim, mode: z.literal('drift').describe('the clocks run fast or slow'), rate },
-        { ...aim, mode: z.literal('strobe').describe('it jumps to and fro'), offsetMs, periodMs },
-      ];
-    },
-  },
-  options: { 'clock.mode': `the modes to draw from: ${clockModes.join(', ')}` },
-  drawFaults(options) {
-    const modes = choice(options, 'clock.mode', clockModes);
-    return (random) => drawClockFault(random.fork('mode').pick(modes), random);
-  },
   install(cluster, node, fault) {
     if (fault.mode !== 'offset') unsteadyClocks.add(clocksOf(cluster));
     return installClockFault(clocksOf(cluster), node, fault);
@@ -67,6 +48,22 @@ export const clock = hostFaultNemesis<ClockFault, ObservedClock>({
   isInstalled: (observed, fault) => showsFault(fault, observed),
   isHealthy: isCorrect,
   effect: clockEffect,
+
+  drawFaults(options) {
+    const modes = choice(options, 'clock.mode', clockModes);
+    return (random) => drawClockFault(random.fork('mode').pick(modes), random);
+  },
+  options: { 'clock.mode': `the modes to draw from: ${clockModes.join(', ')}` },
+  fields() {
+    const offsetMs = z.number().describe('how far the wall clock is ahead; negative for behind');
+    const rate = z.number().positive().describe('the speed of the clocks; 1 is correct');
+    const periodMs = z.number().positive().describe('the period of the jumps');
+    return [
+      { mode: z.literal('offset').describe('the clock jumps once'), offsetMs },
+      { mode: z.literal('drift').describe('the clocks run fast or slow'), rate },
+      { mode: z.literal('strobe').describe('it jumps to and fro'), offsetMs, periodMs },
+    ];
+  },
 });
 
 /** Whether a running target saw the skew. A node that is dead or paused never reads its clock. */

@@ -69,10 +69,50 @@ export type CrashPointFault = TargetedFault &
 const family = 'crash-point';
 const phaseClauses = { start: 'during a start', stop: 'during a shutdown' };
 
-export const crashPoint: Nemesis = healingAfterApply({
+export const crashPoint: Nemesis<CrashPointFault> = healingAfterApply({
   family,
   description: `kills nodes or cuts their power just before or after a write, sync, rename or removal of a file, and later restarts them (targets: ${targetNames.join(', ')})`,
   needs: ['nodes.kill', 'disks.lose-power', 'disks.crash-points'],
+  isOnlyByName: true,
+
+  async apply({ value }, cluster) {
+    const fault = value as CrashPointFault;
+    const { targets, evidence } = await resolveTarget(fault, cluster);
+    const point =
+      fault.at === undefined
+        ? await leastTriedPoint(cluster, targets, seededRandom(fault.seed ?? ''))
+        : parseCrashPoint(fault.at);
+    if (point === undefined)
+      return { outcome: 'skipped', evidence: { why: 'its nodes have not changed any file' } };
+    const report = await crashAll(cluster, targets, point, fault);
+    return { ...report, evidence: { ...evidence, ...report.evidence } };
+  },
+
+  // Restarts every dead node.
+  heal: (cluster) => powerLoss.heal(cluster),
+
+  generator(context) {
+    const { random, stability, options } = context;
+    const points = options['crash-point.at']?.split(',').map(checkedPointName);
+    const crashes =
+      'crash-point.crash' in options ? choice(options, 'crash-point.crash', crashKinds) : undefined;
+    const drawTarget = drawTargets(family, options, context, { needsData: true });
+    const draw = (drawn: Random): CrashPointFault => ({
+      ...drawTarget(drawn),
+      ...(points
+        ? { at: drawn.fork('at').pick(points) }
+        : { seed: String(drawn.fork('seed').integer(0, 2 ** 30)) }),
+      ...(crashes && { crash: drawn.fork('crash').pick(crashes) }),
+    });
+    return faultCycle({ random, stability, draw });
+  },
+  options: {
+    'crash-point.at': 'the points to draw from, such as after-rename:snap/*.tmp [all, in turn]',
+    'crash-point.crash': `${crashKinds.join(' or ')} [kill around a write and after a rename or removal, and otherwise power-loss]`,
+    ...diskModelOption,
+    ...targetOption(family),
+  },
+  asksForLeader: (options) => asksForLeader(family, options),
   schema: {
     variants: (names) => [
       {
@@ -97,46 +137,6 @@ export const crashPoint: Nemesis = healingAfterApply({
       },
     ],
   },
-  isOnlyByName: true,
-  options: {
-    'crash-point.at': 'the points to draw from, such as after-rename:snap/*.tmp [all, in turn]',
-    'crash-point.crash': `${crashKinds.join(' or ')} [kill around a write and after a rename or removal, and otherwise power-loss]`,
-    ...diskModelOption,
-    ...targetOption(family),
-  },
-  asksForLeader: (options) => asksForLeader(family, options),
-
-  generator(context) {
-    const { random, stability, options } = context;
-    const points = options['crash-point.at']?.split(',').map(checkedPointName);
-    const crashes =
-      'crash-point.crash' in options ? choice(options, 'crash-point.crash', crashKinds) : undefined;
-    const drawTarget = drawTargets(family, options, context, { needsData: true });
-    const draw = (drawn: Random): CrashPointFault => ({
-      ...drawTarget(drawn),
-      ...(points
-        ? { at: drawn.fork('at').pick(points) }
-        : { seed: String(drawn.fork('seed').integer(0, 2 ** 30)) }),
-      ...(crashes && { crash: drawn.fork('crash').pick(crashes) }),
-    });
-    return faultCycle({ random, stability, draw });
-  },
-
-  async apply({ value }, cluster) {
-    const fault = value as CrashPointFault;
-    const { targets, evidence } = await resolveTarget(fault, cluster);
-    const point =
-      fault.at === undefined
-        ? await leastTriedPoint(cluster, targets, seededRandom(fault.seed ?? ''))
-        : parseCrashPoint(fault.at);
-    if (point === undefined)
-      return { outcome: 'skipped', evidence: { why: 'its nodes have not changed any file' } };
-    const report = await crashAll(cluster, targets, point, fault);
-    return { ...report, evidence: { ...evidence, ...report.evidence } };
-  },
-
-  // Restarts every dead node.
-  heal: (cluster) => powerLoss.heal(cluster),
 });
 
 function checkedPointName(name: string): string {

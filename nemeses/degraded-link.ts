@@ -9,7 +9,6 @@
 import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import { type Link, linkName } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
-import type { FaultSchema } from '../src/core/seams/fault-schema.ts';
 import type { FaultReport, Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
 import type {
   Cluster,
@@ -30,13 +29,13 @@ import {
   resolveLinks,
   type TargetedLinks,
 } from './link-targets.ts';
+import { linkAimFields, type OwnFields, targetedSchema } from './schema/common.ts';
 import { asksForLeader } from './targets.ts';
 
 /** One way to degrade a link: how to draw the fault, and how a probe detects it. */
-export interface Degradation<Fault extends LinkFault> {
+export interface Degradation<Fault extends LinkFault> extends OwnFields {
   readonly family: string;
   readonly description: string;
-  readonly schema: FaultSchema;
   readonly kind: Fault['kind'] & LinkFaultKind;
   drawFault(random: Random): Fault;
   /** How much a probe must send for the fault to show. */
@@ -55,13 +54,13 @@ const attemptsMax = 3;
 /** The nemesis of a degradation, with links drawn by target. */
 export function degradedLinkNemesis<Fault extends LinkFault>(
   degradation: Degradation<Fault>,
-): Nemesis {
+): Nemesis<Fault & TargetedLinks> {
   const { family, description, kind, bytesToHeal } = degradation;
   return {
     family,
     description,
     needs: [`links.${kind}`],
-    schema: degradation.schema,
+    schema: targetedSchema(linkAimFields, degradation),
     options: linkTargetOption(family),
     asksForLeader: (options) => asksForLeader(family, options),
     generator(context: NemesisContext) {

@@ -15,7 +15,7 @@ import { harnessError, usageError } from '../src/core/errors.ts';
 import { fileDamages } from '../src/core/faults/disk-damage.ts';
 import { majorityOf } from '../src/core/model/ids.ts';
 import type { DamageRequest } from '../src/core/seams/host-faults.ts';
-import type { Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
+import type { NemesisContext } from '../src/core/seams/nemesis.ts';
 import { disksOf } from './clocks-and-disks.ts';
 import { diskEffect } from './disk-effect.ts';
 import { putInOrder, startOnDamage } from './disk-restore.ts';
@@ -23,7 +23,7 @@ import { isSound, readFaultyDisk, repairDisk, type FaultyDisk } from './faulty-d
 import { hostFaultNemesis } from './host-fault.ts';
 import { choice } from './options.ts';
 import { isReplicated } from './roles.ts';
-import { nodeAimFields, switchField } from './schema/common.ts';
+import { switchField } from './schema/common.ts';
 
 const targetOption = 'disk-damage.target';
 const damageOptions = {
@@ -37,34 +37,6 @@ const damageAnyTarget = hostFaultNemesis<DamageRequest, FaultyDisk>({
   description:
     'flips a bit on the disks of nodes and restarts them on it; a node that refuses to start stays down until the bit is flipped back',
   needs: ['nodes.kill', 'disks.damage'],
-  schema: {
-    variants: (names) => [
-      {
-        ...nodeAimFields(names),
-        files: z.string().optional().describe('a glob of the files to damage'),
-        truncates: switchField('cuts a file off instead of flipping a bit'),
-        lasting: switchField('the damage stays while the node runs on it'),
-        ofKind: z
-          .strictObject({
-            name: z.enum(fileDamages),
-            pattern: z.string(),
-            prefersNewest: z.boolean(),
-            needsSettledData: z.boolean(),
-            keys: z.array(z.string()),
-          })
-          .optional()
-          .describe("a sweep's damage to one kind of file, instead of the three above"),
-      },
-    ],
-    // The other nodes must keep a whole copy.
-    implied: ({ truncates, lasting, order }) =>
-      (truncates === true || lasting === true) && order === undefined ? { target: 'one' } : {},
-  },
-  options: damageOptions,
-  drawFaults(options) {
-    const request = requestIn(options);
-    return () => request;
-  },
   async install(cluster, node, request) {
     const damaged = await disksOf(cluster).damage(node, request);
     await (request.ofKind ? startOnDamage(cluster, node) : cluster.nodes.restart(node));
@@ -90,9 +62,33 @@ const damageAnyTarget = hostFaultNemesis<DamageRequest, FaultyDisk>({
       isMet: (_, node) => node in damaged,
       otherwise: 'no data had been synced long enough ago to be damaged',
     }),
+
+  drawFaults(options) {
+    const request = requestIn(options);
+    return () => request;
+  },
+  options: damageOptions,
+  fields: () => ({
+    files: z.string().optional().describe('a glob of the files to damage'),
+    truncates: switchField('cuts a file off instead of flipping a bit'),
+    lasting: switchField('the damage stays while the node runs on it'),
+    ofKind: z
+      .strictObject({
+        name: z.enum(fileDamages),
+        pattern: z.string(),
+        prefersNewest: z.boolean(),
+        needsSettledData: z.boolean(),
+        keys: z.array(z.string()),
+      })
+      .optional()
+      .describe("a sweep's damage to one kind of file, instead of the three above"),
+  }),
+  // The other nodes must keep a whole copy.
+  implied: ({ truncates, lasting, order }) =>
+    (truncates === true || lasting === true) && order === undefined ? { target: 'one' } : {},
 });
 
-export const diskDamage: Nemesis = {
+export const diskDamage: typeof damageAnyTarget = {
   ...damageAnyTarget,
   optionNeeds: Object.fromEntries(
     Object.keys(damageOptions).map((name) => [name, 'disks.aim-damage'] as const),

@@ -13,7 +13,7 @@ import { diskEffect } from './disk-effect.ts';
 import { isSound, readFaultyDisk, repairDisk, type FaultyDisk } from './faulty-disk.ts';
 import { hostFaultNemesis } from './host-fault.ts';
 import { choice } from './options.ts';
-import { nodeAimFields, switchField } from './schema/common.ts';
+import { switchField } from './schema/common.ts';
 
 const operations = ['sync', 'write'] as const satisfies DiskErrors['of'][];
 
@@ -21,23 +21,6 @@ export const diskError = hostFaultNemesis<DiskErrors, FaultyDisk>({
   family: 'disk-error',
   description: `makes syncs or writes of nodes' disks fail, once or until healed, and restarts these nodes afterwards`,
   needs: ['nodes.kill', 'disks.fail'],
-  schema: {
-    variants: (names) => [
-      {
-        ...nodeAimFields(names),
-        of: z.enum(operations).describe('the calls that fail'),
-        lasting: switchField('all fail until healing, not only the next'),
-      },
-    ],
-  },
-  options: { 'disk-error.of': `which operations fail: ${operations.join(', ')}` },
-  drawFaults(options) {
-    const allowed = choice(options, 'disk-error.of', operations);
-    return (random) => ({
-      of: random.fork('of').pick(allowed),
-      lasting: random.fork('lasting').chance(0.5),
-    });
-  },
   install: (cluster, node, { of, lasting }) => disksOf(cluster).fail(node, { of, lasting }),
   heal: repairDisk,
   read: readFaultyDisk,
@@ -48,4 +31,17 @@ export const diskError = hostFaultNemesis<DiskErrors, FaultyDisk>({
       isMet: ({ hits }) => hits.error > 0,
       otherwise: `no ${fault.of} was attempted during the fault`,
     }),
+
+  drawFaults(options) {
+    const allowed = choice(options, 'disk-error.of', operations);
+    return (random) => ({
+      of: random.fork('of').pick(allowed),
+      lasting: random.fork('lasting').chance(0.5),
+    });
+  },
+  options: { 'disk-error.of': `which operations fail: ${operations.join(', ')}` },
+  fields: () => ({
+    of: z.enum(operations).describe('the calls that fail'),
+    lasting: switchField('all fail until healing, not only the next'),
+  }),
 });

@@ -9,7 +9,6 @@ import type { NodeState } from '../src/core/seams/runtime.ts';
 import { disksOf } from './clocks-and-disks.ts';
 import { diskEffect } from './disk-effect.ts';
 import { hostFaultNemesis } from './host-fault.ts';
-import { nodeAimFields } from './schema/common.ts';
 
 interface Space extends Pick<DiskReading, 'isFull'> {
   readonly state: NodeState;
@@ -20,9 +19,6 @@ export const diskFull = hostFaultNemesis<object, Space>({
   description:
     "leaves no free space on nodes' disks until healed, and then restarts the nodes that have exited",
   needs: ['nodes.kill', 'disks.fill'],
-  schema: { variants: (names) => [nodeAimFields(names)] },
-  options: {},
-  drawFaults: () => () => ({}),
   install: (cluster, node) => disksOf(cluster).fill(node),
   async heal(cluster, node) {
     if (!(await disksOf(cluster).read(node)).isFull) return;
@@ -40,4 +36,5 @@ export const diskFull = hostFaultNemesis<object, Space>({
       isMet: ({ hits }) => hits.full > 0,
       otherwise: 'no file had to grow during the fault; the server may preallocate its files',
     }),
+  drawFaults: () => () => ({}),
 });

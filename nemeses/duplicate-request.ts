@@ -18,23 +18,7 @@ export const duplicateRequest: Nemesis = {
   family: 'duplicate-request',
   description: `sends idempotent actions twice with one id (modes: ${allModes.join(', ')})`,
   needs: [],
-  schema: {
-    variants: () => [
-      {
-        modes: z.array(z.enum(allModes)).describe('when and where the second request is sent'),
-      },
-    ],
-  },
   needsIdempotentActions: true,
-  options: {
-    'duplicate-request.mode':
-      'the second request goes at the same moment to the same instance (together) or to another (elsewhere), or after the first has ended (later)',
-  },
-
-  generator({ random, stability, options }) {
-    const fault: Duplication = { modes: choice(options, 'duplicate-request.mode', allModes) };
-    return faultCycle({ random, stability, draw: () => fault });
-  },
 
   async apply({ value }, _, clients) {
     const { modes } = value as Duplication;
@@ -50,5 +34,21 @@ export const duplicateRequest: Nemesis = {
   async heal(_, clients) {
     clients!.duplicateRequests([]);
     return { outcome: 'installed', evidence: { duplicatedSoFar: clients!.requestsDuplicated() } };
+  },
+
+  generator({ random, stability, options }) {
+    const fault: Duplication = { modes: choice(options, 'duplicate-request.mode', allModes) };
+    return faultCycle({ random, stability, draw: () => fault });
+  },
+  options: {
+    'duplicate-request.mode':
+      'the second request goes at the same moment to the same instance (together) or to another (elsewhere), or after the first has ended (later)',
+  },
+  schema: {
+    variants: () => [
+      {
+        modes: z.array(z.enum(allModes)).describe('when and where the second request is sent'),
+      },
+    ],
   },
 };

@@ -23,27 +23,22 @@ export const errorReply: Nemesis = {
   family,
   description: `fails ${percentMin} to ${percentMax} % of the requests to dependencies: HTTP 500, 503 or 429, a deadlock or a serialization failure`,
   needs: ['links.errors'],
-  schema: {
-    variants: (names) => [
-      {
-        ...linkAimFields(names),
-        share: shareField('the share of requests that fail'),
-        statuses: z.array(z.literal(errorStatuses)).min(1).optional().describe('the HTTP statuses'),
-        moments: z
-          .array(z.enum(errorMoments))
-          .min(1)
-          .optional()
-          .describe('whether an HTTP request fails before or after its work'),
-      },
-    ],
-  },
   isOnlyByName: true,
-  options: {
-    ...dependencyOption(family),
-    [`${family}.status`]: `the HTTP statuses to draw from: ${errorStatuses.join(', ')}`,
-    [`${family}.when`]: 'when an HTTP dependency fails: before, after (it has done the work)',
+  apply({ value }, cluster) {
+    const drawn = value as ErrorFault & TargetedLinks;
+    return injectErrors(
+      family,
+      drawn,
+      cluster,
+      (links) => cluster.links.errors!.failRequests(links, drawn),
+      'its links carried few or no HTTP requests, or SQL statements that could deadlock',
+    );
   },
-  asksForLeader: (options) => asksForLeader(family, options),
+  async heal({ links: { errors } }) {
+    await errors!.failRequests([], { share: 0 });
+    return { outcome: 'installed', evidence: { errors: await errors!.injectedErrors(family) } };
+  },
+
   generator(context) {
     const { random, stability, options } = context;
     const drawTarget = drawDependencies(family, context);
@@ -60,18 +55,24 @@ export const errorReply: Nemesis = {
     });
     return faultCycle({ random, stability, draw });
   },
-  apply({ value }, cluster) {
-    const drawn = value as ErrorFault & TargetedLinks;
-    return injectErrors(
-      family,
-      drawn,
-      cluster,
-      (links) => cluster.links.errors!.failRequests(links, drawn),
-      'its links carried few or no HTTP requests, or SQL statements that could deadlock',
-    );
+  options: {
+    ...dependencyOption(family),
+    [`${family}.status`]: `the HTTP statuses to draw from: ${errorStatuses.join(', ')}`,
+    [`${family}.when`]: 'when an HTTP dependency fails: before, after (it has done the work)',
   },
-  async heal({ links: { errors } }) {
-    await errors!.failRequests([], { share: 0 });
-    return { outcome: 'installed', evidence: { errors: await errors!.injectedErrors(family) } };
+  asksForLeader: (options) => asksForLeader(family, options),
+  schema: {
+    variants: (names) => [
+      {
+        ...linkAimFields(names),
+        share: shareField('the share of requests that fail'),
+        statuses: z.array(z.literal(errorStatuses)).min(1).optional().describe('the HTTP statuses'),
+        moments: z
+          .array(z.enum(errorMoments))
+          .min(1)
+          .optional()
+          .describe('whether an HTTP request fails before or after its work'),
+      },
+    ],
   },
 };

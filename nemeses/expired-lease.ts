@@ -30,32 +30,11 @@ export interface HeldWrite extends Required<Pick<LeaseFault, 'senders' | 'order'
 const writeSecondsMax = 5;
 const writePollMs = 10;
 
-export const expiredLease: Nemesis = {
+export const expiredLease: Nemesis<LeaseFault | HeldWrite> = {
   family: 'expired-lease',
   description: 'holds a write of the owner of a Redis lock until another owner has had the lock',
   needs: ['links.stall'],
-  schema: {
-    variants: (names) => [
-      {
-        leaseMsMax: z.number().min(0).describe('longer leases are left alone'),
-        senders: z.array(names.host).optional().describe('the nodes that take the leases'),
-        order: z.array(names.node).optional().describe('the servers that grant them'),
-        target: z.literal('all').optional().describe('always this value'),
-      },
-      {
-        holder: names.node.describe('the node whose next write waits until the fault is healed'),
-        senders: z.array(names.host).describe('its peers; a kind of write that they send passes'),
-        order: z.array(names.node).describe('the servers that it writes to'),
-        isRepeated: z.boolean().optional().describe('the kinds that were held before pass too'),
-      },
-    ],
-  },
   isOnlyByName: true,
-  options: {},
-  generator(context) {
-    const fault: LeaseFault = { leaseMsMax: context.stability.faultSeconds[1] * 1000 };
-    return faultCycle({ ...context, draw: () => fault });
-  },
   async apply({ value }, cluster) {
     const fault = value as LeaseFault | HeldWrite;
     if ('holder' in fault) return holdWrite(fault, cluster);
@@ -80,6 +59,28 @@ export const expiredLease: Nemesis = {
     const isWriteLost = hasWrite && (await stalls!.wasWriteLost());
     const { takeovers } = await stalls!.stalledOwners();
     return { outcome: 'installed', evidence: { takeovers, ...(isWriteLost && { isWriteLost }) } };
+  },
+
+  generator(context) {
+    const fault: LeaseFault = { leaseMsMax: context.stability.faultSeconds[1] * 1000 };
+    return faultCycle({ ...context, draw: () => fault });
+  },
+  options: {},
+  schema: {
+    variants: (names) => [
+      {
+        leaseMsMax: z.number().min(0).describe('longer leases are left alone'),
+        senders: z.array(names.host).optional().describe('the nodes that take the leases'),
+        order: z.array(names.node).optional().describe('the servers that grant them'),
+        target: z.literal('all').optional().describe('always this value'),
+      },
+      {
+        holder: names.node.describe('the node whose next write waits until the fault is healed'),
+        senders: z.array(names.host).describe('its peers; a kind of write that they send passes'),
+        order: z.array(names.node).describe('the servers that it writes to'),
+        isRepeated: z.boolean().optional().describe('the kinds that were held before pass too'),
+      },
+    ],
   },
 };
 

@@ -29,10 +29,6 @@ export const failedCall = callFaultNemesis<FailureFields>({
   description:
     'fails one call to a file, such as an open, read, write, sync or rename, and restarts these nodes afterwards',
   calls: diskCalls.filter((call) => call !== 'line'),
-  fields: ({ node }) => ({
-    keepingWrites: z.array(node).optional().describe('nodes whose failed sync drops nothing'),
-    sparesReplicas: switchField('a read fails on only one node of each replicated role'),
-  }),
 
   inject(cluster, targets, call, fault) {
     const { keepingWrites = [], sparesReplicas } = fault;
@@ -54,6 +50,11 @@ export const failedCall = callFaultNemesis<FailureFields>({
     // Restarts every dead node.
     return powerLoss.heal(cluster);
   },
+
+  fields: ({ node }) => ({
+    keepingWrites: z.array(node).optional().describe('nodes whose failed sync drops nothing'),
+    sparesReplicas: switchField('a read fails on only one node of each replicated role'),
+  }),
 });
 
 function replicasToSpare(

@@ -17,11 +17,7 @@ export const failover: Nemesis = {
   description:
     'makes the open connections to PostgreSQL, MySQL and Redis read-only for good; new ones work',
   needs: ['links.errors'],
-  schema: { variants: (names) => [linkAimFields(names)] },
   isOnlyByName: true,
-  options: dependencyOption(family),
-  asksForLeader: (options) => asksForLeader(family, options),
-  generator: (context) => faultCycle({ ...context, draw: drawDependencies(family, context) }),
   apply: ({ value }, cluster) =>
     injectErrors(
       family,
@@ -35,4 +31,9 @@ export const failover: Nemesis = {
     const kept = await links.errors!.keptConnection();
     return { outcome: 'installed', evidence: { errors, ...(kept && { kept }) } };
   },
+
+  generator: (context) => faultCycle({ ...context, draw: drawDependencies(family, context) }),
+  options: dependencyOption(family),
+  asksForLeader: (options) => asksForLeader(family, options),
+  schema: { variants: (names) => [linkAimFields(names)] },
 };

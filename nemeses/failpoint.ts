@@ -22,34 +22,7 @@ export const failpoint: Nemesis = {
   family: 'failpoint',
   description: 'makes 5 to 50 % of the calls of failpoint() in the nodes return true',
   needs: ['code.failpoints'],
-  schema: {
-    variants: () => [
-      {
-        share: shareField('the share of calls that fire'),
-        names: z
-          .union([z.enum(['all', 'half']), z.array(z.string())])
-          .describe('the active failpoints'),
-        draw: z.number().describe('selects the failpoints of `half`'),
-      },
-    ],
-  },
   needsFailpoints: true,
-  options: {
-    'failpoint.name': 'the failpoints that may fire [all, or half of them, by the seed]',
-    'failpoint.share': 'the share of their calls that fire, above 0 and below 1',
-  },
-  generator({ random, stability, options }) {
-    const names = options['failpoint.name']?.split(',').map((name) => name.trim());
-    const share = parseShare(options['failpoint.share']);
-    // Some faults activate only half of the failpoints. If all were always active, an early
-    // failpoint could keep calls from reaching a later one.
-    const draw = (drawn: Random, isFirst: boolean): ActiveFailpoints => ({
-      share: share ?? (isFirst ? firstShare : drawn.fork('share').pick(shares)),
-      names: names ?? (isFirst || drawn.fork('names').chance(0.5) ? 'all' : 'half'),
-      draw: drawn.fork('draw').integer(0, 2 ** 30),
-    });
-    return faultCycle({ random, stability, draw });
-  },
   async apply({ value }, { assertions }) {
     const fault = value as ActiveFailpoints;
     assertions!.activate(fault);
@@ -71,6 +44,34 @@ export const failpoint: Nemesis = {
     if (assertions!.remote) await assertions!.remote.stopFailpoints();
     const { count, listed } = assertions!.deactivate();
     return { outcome: 'installed', evidence: { fired: count, firings: listed } };
+  },
+
+  generator({ random, stability, options }) {
+    const names = options['failpoint.name']?.split(',').map((name) => name.trim());
+    const share = parseShare(options['failpoint.share']);
+    // Some faults activate only half of the failpoints. If all were always active, an early
+    // failpoint could keep calls from reaching a later one.
+    const draw = (drawn: Random, isFirst: boolean): ActiveFailpoints => ({
+      share: share ?? (isFirst ? firstShare : drawn.fork('share').pick(shares)),
+      names: names ?? (isFirst || drawn.fork('names').chance(0.5) ? 'all' : 'half'),
+      draw: drawn.fork('draw').integer(0, 2 ** 30),
+    });
+    return faultCycle({ random, stability, draw });
+  },
+  options: {
+    'failpoint.name': 'the failpoints that may fire [all, or half of them, by the seed]',
+    'failpoint.share': 'the share of their calls that fire, above 0 and below 1',
+  },
+  schema: {
+    variants: () => [
+      {
+        share: shareField('the share of calls that fire'),
+        names: z
+          .union([z.enum(['all', 'half']), z.array(z.string())])
+          .describe('the active failpoints'),
+        draw: z.number().describe('selects the failpoints of `half`'),
+      },
+    ],
   },
 };
 

@@ -9,7 +9,6 @@ import { z } from 'zod';
 import { datagramLossShare } from '../src/core/faults/datagram-loss.ts';
 import { logUniform } from '../src/core/random.ts';
 import { degradedLinkNemesis } from './degraded-link.ts';
-import { linkAimFields } from './schema/common.ts';
 
 /**
  * The range of bytes after which a connection breaks: from a few messages to some seconds of
@@ -33,15 +32,6 @@ export const flakyLink = degradedLinkNemesis({
   family: 'flaky-link',
   description: `breaks every connection once it has carried ${afterBytesMin / 1000} to ${afterBytesMax / 1000} kB one way, and loses ${lossPercent(afterBytesMax)} to ${lossPercent(afterBytesMin)} % of datagrams`,
   kind: 'break',
-  schema: {
-    variants: (names) => [
-      {
-        ...linkAimFields(names),
-        kind: z.literal('break').describe('always this value'),
-        afterBytes: z.number().min(0).describe('what a connection carries before it breaks'),
-      },
-    ],
-  },
   drawFault: (random) => ({
     kind: 'break',
     afterBytes: Math.round(logUniform(random, afterBytesMin, afterBytesMax)),
@@ -49,4 +39,9 @@ export const flakyLink = degradedLinkNemesis({
   bytesToShow: ({ afterBytes }) => afterBytes + 1,
   isAffected: (roundTripMs) => roundTripMs >= heldBackMs,
   bytesToHeal: afterBytesMax + 1,
+
+  fields: () => ({
+    kind: z.literal('break').describe('always this value'),
+    afterBytes: z.number().min(0).describe('what a connection carries before it breaks'),
+  }),
 });

@@ -6,7 +6,7 @@ import type { Nemesis } from '../src/core/seams/nemesis.ts';
 import type { Clock } from '../src/core/time.ts';
 
 /** Makes `heal` wait for an `apply` that is still running. That `apply` must have a time limit. */
-export function healingAfterApply(nemesis: Nemesis): Nemesis {
+export function healingAfterApply<Value>(nemesis: Nemesis<Value>): Nemesis<Value> {
   // A cluster may be narrowed to some roles for each call, but it keeps its clock.
   const running = new WeakMap<Clock, Promise<unknown>>();
   return {

@@ -5,7 +5,6 @@
 import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
-import type { FaultSchema } from '../src/core/seams/fault-schema.ts';
 import type {
   FaultEffect,
   FaultReport,
@@ -15,7 +14,9 @@ import type {
 import type { Capability, Cluster } from '../src/core/seams/runtime.ts';
 import { attemptAll } from './attempt.ts';
 import { faultCycle } from './cycle.ts';
+import type { Options } from './options.ts';
 import { faultableNodes } from './roles.ts';
+import { nodeAimFields, type OwnFields, targetedSchema } from './schema/common.ts';
 import {
   asksForLeader,
   drawTargets,
@@ -27,18 +28,14 @@ import {
 } from './targets.ts';
 import { unlessUnused } from './unused-role.ts';
 
-export interface HostFault<Fault extends object, Reading> {
+export interface HostFault<Fault extends object, Reading> extends OwnFields {
   readonly family: string;
   readonly description: string;
-  readonly schema: FaultSchema;
   readonly needs: readonly Capability[];
   /** The options besides `FAMILY.target`. */
-  readonly options: Readonly<Record<string, string>>;
+  readonly options?: Options;
   /** Returns a function that draws a fault as the options allow. Throws on invalid options. */
-  drawFaults(
-    options: Readonly<Record<string, string>>,
-    isReal?: boolean,
-  ): (random: Random) => Fault;
+  drawFaults(options: Options, isReal?: boolean): (random: Random) => Fault;
   /** A returned string is recorded as evidence, in `struck`. */
   install(cluster: Cluster, node: NodeId, fault: Fault): Promise<string | void>;
   heal(cluster: Cluster, node: NodeId): Promise<string | void>;
@@ -70,13 +67,13 @@ interface Evidence<Reading> extends FaultEvidence {
 /** The nemesis of a host fault, with targets drawn by role and quorum. */
 export function hostFaultNemesis<Fault extends object, Reading>(
   host: HostFault<Fault, Reading>,
-): Nemesis {
+): Nemesis<Fault & TargetedFault> {
   const { family, description, needs, options } = host;
   return {
     family,
     description: `${description} (targets: ${targetNames.join(', ')})`,
     needs,
-    schema: host.schema,
+    schema: targetedSchema(nodeAimFields, host),
     options: { ...options, ...targetOption(family) },
     asksForLeader: (userOptions) => asksForLeader(family, userOptions),
     generator(context: NemesisContext) {

@@ -35,10 +35,6 @@ export const hungCall = callFaultNemesis<HoldFields>({
   family: 'hung-call',
   description: 'holds a call to a file, such as a sync, as a hung disk does',
   calls: diskCalls,
-  fields: ({ node }) => ({
-    onlyFirst: switchField('hits whichever node of `order` makes the call first'),
-    preferred: z.array(node).optional().describe('the nodes to wait for, if they make the call'),
-  }),
 
   async inject(cluster, targets, call, fault) {
     const faults = callFaultsOf(cluster);
@@ -65,6 +61,11 @@ export const hungCall = callFaultNemesis<HoldFields>({
     if (Object.values(after).includes('dead')) return powerLoss.heal(cluster);
     return { outcome: 'installed', evidence: { after } };
   },
+
+  fields: ({ node }) => ({
+    onlyFirst: switchField('hits whichever node of `order` makes the call first'),
+    preferred: z.array(node).optional().describe('the nodes to wait for, if they make the call'),
+  }),
 });
 
 async function candidatesFor(

@@ -32,27 +32,6 @@ export const lateMessage: Nemesis = {
   family,
   description: 'makes single messages 1 to 3 s late, one way; the rest of their connection waits',
   needs: ['links.late'],
-  schema: {
-    variants: (names) => [
-      {
-        ...linkAimFields(names),
-        delayMs: z.number().min(0).describe('how late a message is'),
-        direction: z.enum(['from', 'to']).describe('delays what the target sends, or receives'),
-      },
-    ],
-  },
-  options: linkTargetOption(family),
-  asksForLeader: (options) => asksForLeader(family, options),
-  generator(context) {
-    const { random, stability, options } = context;
-    const drawTarget = drawLinkTargets(family, options, context);
-    const draw = (drawn: Random): LateMessageFault => ({
-      delayMs: drawn.fork('delay').integer(delayMsMin, delayMsMax),
-      direction: drawn.fork('direction').pick(['from', 'to'] as const),
-      ...drawTarget(drawn),
-    });
-    return faultCycle({ random, stability, draw });
-  },
   async apply({ value }, cluster) {
     const drawn = value as LateMessageFault;
     // Like a reset, and unlike a delay, it affects only links that carry connections.
@@ -76,6 +55,28 @@ export const lateMessage: Nemesis = {
     // The fault is over when its last message has arrived.
     if (pendingMs > 0) await sleep(clock, Math.ceil(pendingMs) * nsPerMs);
     return { outcome: 'installed', evidence: { late: count } };
+  },
+
+  generator(context) {
+    const { random, stability, options } = context;
+    const drawTarget = drawLinkTargets(family, options, context);
+    const draw = (drawn: Random): LateMessageFault => ({
+      delayMs: drawn.fork('delay').integer(delayMsMin, delayMsMax),
+      direction: drawn.fork('direction').pick(['from', 'to'] as const),
+      ...drawTarget(drawn),
+    });
+    return faultCycle({ random, stability, draw });
+  },
+  options: linkTargetOption(family),
+  asksForLeader: (options) => asksForLeader(family, options),
+  schema: {
+    variants: (names) => [
+      {
+        ...linkAimFields(names),
+        delayMs: z.number().min(0).describe('how late a message is'),
+        direction: z.enum(['from', 'to']).describe('delays what the target sends, or receives'),
+      },
+    ],
   },
 };
 

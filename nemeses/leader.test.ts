@@ -88,8 +88,8 @@ describe('a fault that is meant for the leader', () => {
     expect(kill.asksForLeader?.({ 'kill.target': 'one,leader' })).toBe(true);
     expect(kill.asksForLeader?.({ 'kill.target': 'one' })).toBe(false);
     expect(kill.asksForLeader?.({})).toBe(false);
-    expect(partition.asksForLeader({ 'partition.shape': 'halves,deaf-leader' })).toBe(true);
-    expect(partition.asksForLeader({ 'partition.shape': 'halves' })).toBe(false);
-    expect(partition.asksForLeader({})).toBe(false);
+    expect(partition.asksForLeader!({ 'partition.shape': 'halves,deaf-leader' })).toBe(true);
+    expect(partition.asksForLeader!({ 'partition.shape': 'halves' })).toBe(false);
+    expect(partition.asksForLeader!({})).toBe(false);
   });
 });

@@ -46,46 +46,7 @@ export const lostReply: Nemesis = {
   family,
   description: `delivers requests, and drops ${percentMin} to ${percentMax} % of their replies`,
   needs: ['links.lose-replies'],
-  schema: {
-    variants: (names) => [
-      {
-        ...linkAimFields(names),
-        mode: z.enum(modes).describe('what becomes of the connection'),
-        share: shareField('the share of replies that are lost'),
-        durableShare: shareField(
-          'the share for commits and for writes outside a transaction',
-        ).optional(),
-        alsoCloses: switchField('with `reset`, half of the connections are closed instead'),
-      },
-    ],
-  },
   isForServers: true,
-  options: {
-    ...linkTargetOption(family),
-    [`${family}.mode`]:
-      'what becomes of a connection that lost a reply: reset, close, hang (silent until the fault is healed)',
-  },
-  asksForLeader: (options) => asksForLeader(family, options),
-  generator(context) {
-    const { random, stability, options, nodes, isReal } = context;
-    const drawTarget = drawLinkTargets(family, options, context);
-    const allowed = choice(options, `${family}.mode`, modes);
-    const draw = (drawn: Random, isFirst: boolean): ReplyFault & TargetedLinks => {
-      const takesDefault = (option: string): boolean =>
-        !(`${family}.${option}` in options) &&
-        (isFirst || drawn.fork(`usual ${option}`).chance(defaultChoiceShare));
-      const otherModes = `${family}.mode` in options ? allowed : (['hang'] as const);
-      return {
-        mode: takesDefault('mode') ? 'reset' : drawn.fork('mode').pick(otherModes),
-        ...(isReal === true && takesDefault('mode') && { alsoCloses: true }),
-        share: drawn.fork('share').integer(percentMin, percentMax) / 100,
-        ...(takesDefault('target') ? { target: 'all', order: nodes } : drawTarget(drawn)),
-      };
-    };
-    // Only a responsive system can lose replies. So the first calm lasts half of the usual minimum,
-    // which puts the first fault before those of other nemeses.
-    return faultCycle({ random, stability, draw, firstCalmSeconds: stability.calmSeconds[0] / 2 });
-  },
   async apply({ value }, cluster) {
     const drawn = value as ReplyFault & TargetedLinks;
     const { mode, share, durableShare, alsoCloses, target, order } = drawn;
@@ -106,6 +67,46 @@ export const lostReply: Nemesis = {
   async heal(cluster) {
     const { count, listed } = await cluster.links.replies!.heal();
     return { outcome: 'installed', evidence: { lost: count, lostReplies: listed } };
+  },
+
+  generator(context) {
+    const { random, stability, options, nodes, isReal } = context;
+    const drawTarget = drawLinkTargets(family, options, context);
+    const allowed = choice(options, `${family}.mode`, modes);
+    const draw = (drawn: Random, isFirst: boolean): ReplyFault & TargetedLinks => {
+      const takesDefault = (option: string): boolean =>
+        !(`${family}.${option}` in options) &&
+        (isFirst || drawn.fork(`usual ${option}`).chance(defaultChoiceShare));
+      const otherModes = `${family}.mode` in options ? allowed : (['hang'] as const);
+      return {
+        mode: takesDefault('mode') ? 'reset' : drawn.fork('mode').pick(otherModes),
+        ...(isReal === true && takesDefault('mode') && { alsoCloses: true }),
+        share: drawn.fork('share').integer(percentMin, percentMax) / 100,
+        ...(takesDefault('target') ? { target: 'all', order: nodes } : drawTarget(drawn)),
+      };
+    };
+    // Only a responsive system can lose replies. So the first calm lasts half of the usual minimum,
+    // which puts the first fault before those of other nemeses.
+    return faultCycle({ random, stability, draw, firstCalmSeconds: stability.calmSeconds[0] / 2 });
+  },
+  options: {
+    ...linkTargetOption(family),
+    [`${family}.mode`]:
+      'what becomes of a connection that lost a reply: reset, close, hang (silent until the fault is healed)',
+  },
+  asksForLeader: (options) => asksForLeader(family, options),
+  schema: {
+    variants: (names) => [
+      {
+        ...linkAimFields(names),
+        mode: z.enum(modes).describe('what becomes of the connection'),
+        share: shareField('the share of replies that are lost'),
+        durableShare: shareField(
+          'the share for commits and for writes outside a transaction',
+        ).optional(),
+        alsoCloses: switchField('with `reset`, half of the connections are closed instead'),
+      },
+    ],
   },
 };
 

@@ -10,7 +10,6 @@ import type { NodeId } from '../src/core/model/ids.ts';
 import type { LeaveCall, Session } from '../src/core/seams/system.ts';
 import { nsPerMs, sleep } from '../src/core/time.ts';
 import { nodeFaultNemesis } from './node-fault.ts';
-import { nodeAimFields } from './schema/common.ts';
 
 /** How long a node may take to respond to the request to leave. */
 const leaveMsMax = 2000;
@@ -19,7 +18,6 @@ export const membership = nodeFaultNemesis({
   family: 'membership',
   description: 'makes nodes leave the cluster and stops them; later they join again',
   needs: ['nodes.kill'],
-  schema: { variants: (names) => [nodeAimFields(names)] },
   needsCalls: ['leave-cluster'],
   stateAfter: 'dead',
   prefers: ({ servesClients }) => servesClients,

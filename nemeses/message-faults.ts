@@ -34,29 +34,6 @@ const messageNemesis = (
   family,
   description: `${descriptionTemplate.replace('SHARE', `${percentMin} to ${percentMax} % of the messages between nodes`)} (dsp maelstrom)`,
   needs: [`messages.${fault}`],
-  schema: {
-    variants: (names) => [
-      {
-        ...linkAimFields(names),
-        share: shareField('the share of messages that are affected'),
-      },
-    ],
-  },
-  options: linkTargetOption(family),
-  asksForLeader: (options) => asksForLeader(family, options),
-  generator(context) {
-    const { random, stability, options } = context;
-    const drawTarget = drawLinkTargets(
-      family,
-      { [`${family}.target`]: 'all', ...options },
-      context,
-    );
-    const draw = (drawn: Random): MessageFaultStart => ({
-      share: drawn.integer(percentMin, percentMax) / 100,
-      ...drawTarget(drawn),
-    });
-    return faultCycle({ random, stability, draw });
-  },
   async apply({ value }, cluster) {
     const drawn = value as MessageFaultStart;
     const { links, evidence } = await resolveLinks(drawn, cluster, 'delay', 'if targeted');
@@ -76,6 +53,30 @@ const messageNemesis = (
   async heal({ links }) {
     links.messages!.set(fault, 0, []);
     return { outcome: 'installed', evidence: { messagesSoFar: links.messages!.count(fault) } };
+  },
+
+  generator(context) {
+    const { random, stability, options } = context;
+    const drawTarget = drawLinkTargets(
+      family,
+      { [`${family}.target`]: 'all', ...options },
+      context,
+    );
+    const draw = (drawn: Random): MessageFaultStart => ({
+      share: drawn.integer(percentMin, percentMax) / 100,
+      ...drawTarget(drawn),
+    });
+    return faultCycle({ random, stability, draw });
+  },
+  options: linkTargetOption(family),
+  asksForLeader: (options) => asksForLeader(family, options),
+  schema: {
+    variants: (names) => [
+      {
+        ...linkAimFields(names),
+        share: shareField('the share of messages that are affected'),
+      },
+    ],
   },
 });
 

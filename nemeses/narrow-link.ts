@@ -5,7 +5,6 @@
 import { z } from 'zod';
 import { logUniform } from '../src/core/random.ts';
 import { degradedLinkNemesis } from './degraded-link.ts';
-import { linkAimFields } from './schema/common.ts';
 
 /** The range goes from less than heartbeats need to more than an idle cluster sends. */
 const kilobytesPerSecMin = 1;
@@ -17,15 +16,6 @@ export const narrowLink = degradedLinkNemesis({
   family: 'narrow-link',
   description: `limits what links carry to ${kilobytesPerSecMin} to ${kilobytesPerSecMax} kB/s each way`,
   kind: 'limit',
-  schema: {
-    variants: (names) => [
-      {
-        ...linkAimFields(names),
-        kind: z.literal('limit').describe('always this value'),
-        kilobytesPerSec: z.number().positive().describe('the bandwidth each way'),
-      },
-    ],
-  },
   drawFault: (random) => ({
     kind: 'limit',
     kilobytesPerSec: Math.round(logUniform(random, kilobytesPerSecMin, kilobytesPerSecMax)),
@@ -34,4 +24,9 @@ export const narrowLink = degradedLinkNemesis({
   bytesToShow: ({ kilobytesPerSec }) => kilobytesPerSec * transferMs,
   isAffected: (roundTripMs) => roundTripMs >= transferMs / 2,
   bytesToHeal: 0,
+
+  fields: () => ({
+    kind: z.literal('limit').describe('always this value'),
+    kilobytesPerSec: z.number().positive().describe('the bandwidth each way'),
+  }),
 });

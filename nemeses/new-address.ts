@@ -31,21 +31,22 @@ const closingNs = 500 * nsPerMs;
 /** Below the limit of a nemesis's operation. */
 const startNsMax = 45 * nsPerSecond;
 
-export const newAddress: Nemesis = healingAfterApply({
+export const newAddress: Nemesis<TargetedFault> = healingAfterApply({
   family,
   description: `kills nodes and restarts them at a new IP address, under the same name (targets: ${targetNames.join(', ')})`,
   needs: ['nodes.kill', 'names.move'],
-  schema: { variants: (names) => [nodeAimFields(names)] },
   isOnlyByName: true,
-  options: targetOption(family),
-  asksForLeader: (options) => asksForLeader(family, options),
+  apply: ({ value }, cluster) => moveTargets(cluster, value as TargetedFault),
+  heal: outlastCaches,
+
   generator(context) {
     const { random, stability, options, leaderFirst } = context;
     const draw = drawTargets(family, options, context, { leaderFirst });
     return faultCycle({ random, stability, draw });
   },
-  apply: ({ value }, cluster) => moveTargets(cluster, value as TargetedFault),
-  heal: outlastCaches,
+  options: targetOption(family),
+  asksForLeader: (options) => asksForLeader(family, options),
+  schema: { variants: (names) => [nodeAimFields(names)] },
 });
 
 async function moveTargets(cluster: Cluster, fault: TargetedFault): Promise<FaultReport> {

@@ -6,7 +6,6 @@
 import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
-import type { FaultSchema } from '../src/core/seams/fault-schema.ts';
 import type {
   FaultEffect,
   FaultReport,
@@ -19,8 +18,9 @@ import type { Clock } from '../src/core/time.ts';
 import { attemptAll } from './attempt.ts';
 import { faultCycle } from './cycle.ts';
 import { nodeStates } from './node-states.ts';
+import type { Options } from './options.ts';
 import { faultableNodes } from './roles.ts';
-import type { ClusterLayout } from './scopes.ts';
+import { nodeAimFields, type OwnFields, targetedSchema } from './schema/common.ts';
 import {
   asksForLeader,
   drawTargets,
@@ -33,68 +33,56 @@ import {
 import { unlessUnused } from './unused-role.ts';
 import { effectTimeFrom } from './effect-time.ts';
 
-export interface NodeFault {
+export interface NodeFault<Fields> extends OwnFields {
   readonly family: string;
   readonly description: string;
-  readonly schema: FaultSchema;
   readonly needs: readonly Capability[];
   readonly needsCalls?: readonly string[];
   /** The state of a running node after the fault. */
   readonly stateAfter: NodeState;
   /** Selects the roles to hit when no target is given. */
   readonly prefers?: (role: RoleNodes) => boolean;
-  /** Variants of the fault that options select. */
-  readonly variants?: FaultVariants;
   /**
    * A returned object is recorded as evidence, in `struck`. A fault that is meant to do more than
    * change the node's state passes its effect to `report`.
    */
-  apply(cluster: Cluster, node: NodeId, start: object, report: Report): Promise<object | void>;
+  apply(cluster: Cluster, node: NodeId, start: Fields, report: Report): Promise<object | void>;
   /**
    * Whether the fault hit something, if `apply` cannot tell. `targets` are the nodes that were
    * running: none for a skipped fault.
    */
   effect?(cluster: Cluster, targets: readonly NodeId[]): Promise<FaultEffect>;
   undo(nodes: Nodes, node: NodeId, clock: Clock): Promise<void>;
+  /** Why this fault must not begin now; undefined if it may. */
+  reasonToSkip?(cluster: Cluster, start: Fields): Promise<string | undefined>;
+  /** The options besides `FAMILY.target`. */
+  readonly options?: Options;
+  /** Returns the fields of each `start`. Throws on invalid options. */
+  parseOptions?(options: Options): Fields;
+  /** Replaces the option `FAMILY.target`, if these fields allow only some targets. */
+  narrowTargets?(fields: Fields, context: NemesisContext): string | undefined;
 }
 
 type Report = (effect: FaultEffect) => void;
 
-/** Faults of one family that differ by an option. */
-export interface FaultVariants {
-  readonly options: Readonly<Record<string, string>>;
-  /**
-   * Returns the extra fields of a `start` operation, and the options with the targets narrowed to
-   * what the variant allows. Throws on invalid options.
-   */
-  choose(
-    options: Readonly<Record<string, string>>,
-    layout: ClusterLayout,
-  ): {
-    readonly fields: object;
-    readonly options: Readonly<Record<string, string>>;
-  };
-  /** Why this fault must not begin now; undefined if it may. */
-  reasonToSkip?(cluster: Cluster, start: object): Promise<string | undefined>;
-}
-
 /** The nemesis of a node fault, with targets drawn by role and quorum. */
-export function nodeFaultNemesis(fault: NodeFault): Nemesis {
-  const { family, description, needs, needsCalls = [], variants, prefers } = fault;
+export function nodeFaultNemesis<Fields extends object = object>(
+  fault: NodeFault<Fields>,
+): Nemesis<TargetedFault & Fields> {
+  const { family, description, needs, needsCalls = [], prefers } = fault;
   return {
     family,
     description: `${description} (targets: ${targetNames.join(', ')})`,
     needs,
-    schema: fault.schema,
+    schema: targetedSchema(nodeAimFields, fault),
     needsCalls,
-    options: { ...targetOption(family), ...variants?.options },
+    options: { ...targetOption(family), ...fault.options },
     asksForLeader: (options) => asksForLeader(family, options),
     generator(context: NemesisContext) {
-      const { random, stability, options: userOptions, leaderFirst } = context;
-      const { fields, options } = variants?.choose(userOptions, context) ?? {
-        fields: {},
-        options: userOptions,
-      };
+      const { random, stability, leaderFirst } = context;
+      const fields = fault.parseOptions?.(context.options);
+      const target = fields && fault.narrowTargets?.(fields, context);
+      const options = { ...context.options, ...(target && { [`${family}.target`]: target }) };
       const rules = { leaderFirst, needsData: affectsDisks(needs), prefers };
       const drawTarget = drawTargets(family, options, context, rules);
       const draw = (drawn: Random, isFirst: boolean): TargetedFault => ({
@@ -104,8 +92,8 @@ export function nodeFaultNemesis(fault: NodeFault): Nemesis {
       return faultCycle({ random, stability, draw });
     },
     async apply({ value }, cluster) {
-      const start = value as TargetedFault;
-      const why = await variants?.reasonToSkip?.(cluster, start);
+      const start = value as TargetedFault & Fields;
+      const why = await fault.reasonToSkip?.(cluster, start);
       if (why !== undefined) return { outcome: 'skipped', evidence: { why } };
       const { targets, within, evidence } = await resolveTarget(start, cluster);
       const effectTime = effectTimeFrom(cluster.clock);
@@ -120,11 +108,11 @@ export function nodeFaultNemesis(fault: NodeFault): Nemesis {
  * Applies the fault to the running targets, and verifies their states afterwards. `whole` is the
  * entire cluster, and `cluster` is the same or its restriction to the targets' role.
  */
-async function applyToAll(
-  fault: NodeFault,
+async function applyToAll<Fields>(
+  fault: NodeFault<Fields>,
   { cluster, whole }: Readonly<Record<'cluster' | 'whole', Cluster>>,
   targets: readonly NodeId[],
-  start: object,
+  start: Fields,
 ): Promise<FaultReport<FaultEvidence>> {
   const before = await nodeStates(cluster, targets);
   const running = targets.filter((node) => before[node] === 'running');
@@ -151,7 +139,7 @@ async function applyToAll(
 }
 
 /** Undoes the fault on every node that is in the state it leaves, whichever fault caused that. */
-async function undoAll(fault: NodeFault, cluster: Cluster): Promise<FaultReport> {
+async function undoAll<Fields>(fault: NodeFault<Fields>, cluster: Cluster): Promise<FaultReport> {
   const { nodes } = cluster;
   const faultable = faultableNodes(cluster);
   const before = await nodeStates(cluster, faultable);

@@ -2,12 +2,14 @@
 import { usageError } from '../src/core/errors.ts';
 import { nearestHint } from '../src/core/text/nearest.ts';
 
+export type Options = Readonly<Record<string, string>>;
+
 /**
  * Like `choice`, but without the option it leaves out the values that would have no effect, unless
  * none has one.
  */
 export function effectiveChoice<T extends string>(
-  options: Readonly<Record<string, string>>,
+  options: Options,
   name: string,
   all: readonly T[],
   hasEffect: (value: T) => boolean,
@@ -21,7 +23,7 @@ export function effectiveChoice<T extends string>(
  * The values named by the option, or all of them if it is absent; an invalid name is a usage error.
  */
 export function choice<T extends string>(
-  options: Readonly<Record<string, string>>,
+  options: Options,
   name: string,
   all: readonly T[],
 ): readonly T[] {

@@ -48,6 +48,12 @@ import { effectTimeFrom } from './effect-time.ts';
 export type PartitionFault = { readonly mode: Mode } & (DrawnSplit | GroupSplit);
 type Mode = (typeof modes)[number];
 
+interface WiredFault {
+  readonly wiring: Wiring;
+  readonly order: readonly NodeId[];
+  readonly shape?: string;
+}
+
 interface GroupSplit {
   readonly groups: PartitionGroups;
   /** The nodes that take part: those in no group are isolated. */
@@ -55,36 +61,13 @@ interface GroupSplit {
   readonly replaces?: boolean;
 }
 
-export const partition = {
+export const partition: Nemesis<PartitionFault | WiredFault> = {
   family: 'partition',
   description: `cuts links between nodes (shapes: ${partitionShapeNames.join(', ')}; modes: ${modes.join(', ')})`,
   needs: ['links.blackhole', 'links.disconnect'],
-  schema: partitionSchema,
-  options: {
-    'partition.shape': `the shapes to draw from: ${partitionShapeNames.join(', ')}; between roles also ${roleShapeNames.join(', ')}`,
-    'partition.mode': `the modes to draw from: ${modes.join(', ')}`,
-    'partition.groups':
-      'the groups to cut from each other, instead of a shape: n1,n2/n3,n4,n5; a node in none is alone, or with roles (api-1/db) keeps its links',
-    'partition.target': 'the roles or nodes to cut off',
-  },
-
-  asksForLeader: (options) =>
-    'partition.shape' in options &&
-    choice(options, 'partition.shape', shapeNames).some(isForLeader),
-
-  generator(context: NemesisContext) {
-    const { random, stability, options } = context;
-    const drawSplit = splitDrawer(context);
-    const chosenModes = choice(options, 'partition.mode', modes);
-    const draw = (drawn: Random, isFirst: boolean): PartitionFault => {
-      const { order, ...split } = drawSplit(drawn, isFirst);
-      return { ...split, mode: drawn.fork('mode').pick(chosenModes), order };
-    };
-    return faultCycle({ random, stability, draw });
-  },
 
   apply({ value }, cluster, clients?: ClientFaults) {
-    const fault = value as PartitionFault | { readonly wiring: Wiring };
+    const fault = value as PartitionFault | WiredFault;
     if ('wiring' in fault) return rewire(cluster, fault.wiring);
     if ('groups' in fault) {
       const cut = fault.replaces ? replaceCuts : cutLinks;
@@ -99,7 +82,30 @@ export const partition = {
   },
 
   heal: healPartition,
-} satisfies Nemesis;
+
+  generator(context: NemesisContext) {
+    const { random, stability, options } = context;
+    const drawSplit = splitDrawer(context);
+    const chosenModes = choice(options, 'partition.mode', modes);
+    const draw = (drawn: Random, isFirst: boolean): PartitionFault => {
+      const { order, ...split } = drawSplit(drawn, isFirst);
+      return { ...split, mode: drawn.fork('mode').pick(chosenModes), order };
+    };
+    return faultCycle({ random, stability, draw });
+  },
+  options: {
+    'partition.shape': `the shapes to draw from: ${partitionShapeNames.join(', ')}; between roles also ${roleShapeNames.join(', ')}`,
+    'partition.mode': `the modes to draw from: ${modes.join(', ')}`,
+    'partition.groups':
+      'the groups to cut from each other, instead of a shape: n1,n2/n3,n4,n5; a node in none is alone, or with roles (api-1/db) keeps its links',
+    'partition.target': 'the roles or nodes to cut off',
+  },
+
+  asksForLeader: (options) =>
+    'partition.shape' in options &&
+    choice(options, 'partition.shape', shapeNames).some(isForLeader),
+  schema: partitionSchema,
+};
 
 /**
  * Cuts the nodes of `order` in a shape. `role` is their role, in which the leader is looked up. If

@@ -3,14 +3,12 @@
  * has passed.
  */
 import { nodeFaultNemesis } from './node-fault.ts';
-import { nodeAimFields } from './schema/common.ts';
 
 export const pause = nodeFaultNemesis({
   family: 'pause',
   description:
     'freezes nodes, as a long garbage collection or a stalled host does, and later resumes them',
   needs: ['nodes.pause'],
-  schema: { variants: (names) => [nodeAimFields(names)] },
   stateAfter: 'paused',
   apply: ({ nodes }, node) => nodes.pause(node),
   undo: (nodes, node) => nodes.resume(node),

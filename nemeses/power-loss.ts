@@ -18,45 +18,40 @@ import { nearestHint } from '../src/core/text/nearest.ts';
 import { disksOf } from './clocks-and-disks.ts';
 import { diskEffect } from './disk-effect.ts';
 import { nodeFaultNemesis } from './node-fault.ts';
-import { crashStateType, nodeAimFields } from './schema/common.ts';
+import type { Options } from './options.ts';
+import { crashStateType } from './schema/common.ts';
 
 /** The fields of a `start`, besides its targets. */
 interface PowerLossFields {
   /** The name of a crash state. Without one, the disk draws what becomes of each file. */
-  readonly state?: string;
+  readonly state?: string | undefined;
 }
 
 const stateOption = 'power-loss.state';
 
-export const powerLoss = nodeFaultNemesis({
+export const powerLoss = nodeFaultNemesis<PowerLossFields>({
   family: 'power-loss',
   description:
     'stops nodes as a power failure does, losing what they had not synced, and later restarts them on what is left',
   needs: ['nodes.kill', 'disks.lose-power'],
-  schema: {
-    variants: (names) => [
-      {
-        ...nodeAimFields(names),
-        state: crashStateType().optional().describe('what is left of unsynced changes'),
-      },
-    ],
-  },
   stateAfter: 'dead',
-  variants: {
-    options: {
-      [stateOption]: `what is left of unsynced changes, such as data-lost, zeros or torn; the demo systems ignore it [${randomState}]`,
-      ...diskModelOption,
-    },
-    choose: (options) => ({ fields: fieldsOf(options), options }),
-  },
-  apply: (cluster, node, { state }: PowerLossFields) => disksOf(cluster).losePower(node, state),
+  apply: (cluster, node, { state }) => disksOf(cluster).losePower(node, state),
   // The fault is a hit if the disk was in use, even if no bytes were lost: a server that syncs
   // every write loses nothing, and has passed the test.
   effect: (cluster, targets) => diskEffect(cluster, targets),
   undo: (nodes, node) => nodes.restart(node),
+
+  options: {
+    [stateOption]: `what is left of unsynced changes, such as data-lost, zeros or torn; the demo systems ignore it [${randomState}]`,
+    ...diskModelOption,
+  },
+  parseOptions,
+  fields: () => ({
+    state: crashStateType().optional().describe('what is left of unsynced changes'),
+  }),
 });
 
-function fieldsOf(options: Readonly<Record<string, string>>): PowerLossFields {
+function parseOptions(options: Options): PowerLossFields {
   const state = options[stateOption];
   if (state === undefined) return {};
   const names = [...linuxStates, ...posixStates, allKept, randomState];

@@ -23,18 +23,7 @@ export const replicaLag: Nemesis = {
   family: 'replica-lag',
   description: 'holds back what PostgreSQL, MySQL and Redis stream to their replicas',
   needs: ['links.stall'],
-  schema: {
-    variants: (names) => [
-      {
-        senders: z.array(names.host).optional().describe('the replicas that fall behind'),
-        order: z.array(names.node).optional().describe('their primaries, for reports only'),
-        target: z.literal('all').optional().describe('always this value'),
-      },
-    ],
-  },
   isOnlyByName: true,
-  options: {},
-  generator: (context) => faultCycle({ ...context, draw: (): LagFault => ({}) }),
   async apply({ value }, cluster, clients) {
     const { senders } = value as LagFault;
     const { connections, stalls } = cluster.links;
@@ -67,6 +56,18 @@ export const replicaLag: Nemesis = {
     if (paused.length === 0) return { outcome: 'installed', evidence: { streams } };
     const why = `cannot resume the replay on ${paused.join(', ')}`;
     return { outcome: 'indeterminate', evidence: { streams, why } };
+  },
+
+  generator: (context) => faultCycle({ ...context, draw: (): LagFault => ({}) }),
+  options: {},
+  schema: {
+    variants: (names) => [
+      {
+        senders: z.array(names.host).optional().describe('the replicas that fall behind'),
+        order: z.array(names.node).optional().describe('their primaries, for reports only'),
+        target: z.literal('all').optional().describe('always this value'),
+      },
+    ],
   },
 };
 

@@ -1,5 +1,4 @@
 /** A kill with `restartDelayMs` restarts its nodes that much later than other dead nodes. */
-import { fields } from '../src/core/data/fields.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import type { Nodes } from '../src/core/seams/runtime.ts';
 import { type Clock, nsPerMs, sleep } from '../src/core/time.ts';
@@ -7,10 +6,9 @@ import { type Clock, nsPerMs, sleep } from '../src/core/time.ts';
 /** A cluster may be narrowed to some roles for each call, but it keeps its clock. */
 const delaysMs = new WeakMap<Clock, Map<NodeId, number>>();
 
-export function noteRestartDelay(clock: Clock, node: NodeId, start: object): void {
-  const { restartDelayMs } = fields(start);
-  if (typeof restartDelayMs !== 'number') return;
-  delaysMs.set(clock, new Map(delaysMs.get(clock)).set(node, restartDelayMs));
+export function noteRestartDelay(clock: Clock, node: NodeId, delayMs: number | undefined): void {
+  if (delayMs === undefined) return;
+  delaysMs.set(clock, new Map(delaysMs.get(clock)).set(node, delayMs));
 }
 
 export function restartAfterDelay(nodes: Nodes, node: NodeId, clock: Clock): Promise<void> {

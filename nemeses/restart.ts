@@ -39,34 +39,12 @@ const portTimeoutMs = 200;
 /** The nodes of each cluster that could not be started again. */
 const leftDown = new WeakMap<Nodes, Set<NodeId>>();
 
-export const restart = {
+export const restart: Nemesis<Roll> = {
   family: 'restart',
   description:
     'restarts one node after the other as a deployment does: SIGTERM, a grace period, then SIGKILL',
   needs: ['nodes.terminate'],
-  schema: {
-    variants: (names) => [
-      {
-        order: z.array(names.node).describe('the nodes to restart, in turn'),
-        graceSeconds: z.number().min(0).optional().describe('the time from SIGTERM to SIGKILL'),
-      },
-    ],
-  },
   isForServers: true,
-  options: {
-    'restart.grace': `seconds from SIGTERM to SIGKILL, up to ${graceSecondsMax} [the role's stopGraceSeconds, or ${defaultGraceSeconds}]`,
-    'restart.target': 'the roles or nodes to restart [all but ready-made databases]',
-  },
-  generator(context) {
-    const { random, stability, options } = context;
-    const nodes = nodesToRestart(context);
-    const grace = present({ graceSeconds: graceSecondsIn(options) });
-    const draw = (drawn: typeof random): Roll => ({
-      order: drawn.fork('order').shuffle(nodes),
-      ...grace,
-    });
-    return faultCycle({ random, stability, draw });
-  },
   apply: ({ value }, cluster) => roll(cluster, value as Roll),
   async heal({ nodes }) {
     const down = nodesLeftDown(nodes);
@@ -77,7 +55,30 @@ export const restart = {
     const outcome = failures.length === 0 ? 'installed' : 'indeterminate';
     return { outcome, evidence: { failures } };
   },
-} satisfies Nemesis;
+
+  generator(context) {
+    const { random, stability, options } = context;
+    const nodes = nodesToRestart(context);
+    const grace = present({ graceSeconds: graceSecondsIn(options) });
+    const draw = (drawn: typeof random): Roll => ({
+      order: drawn.fork('order').shuffle(nodes),
+      ...grace,
+    });
+    return faultCycle({ random, stability, draw });
+  },
+  options: {
+    'restart.grace': `seconds from SIGTERM to SIGKILL, up to ${graceSecondsMax} [the role's stopGraceSeconds, or ${defaultGraceSeconds}]`,
+    'restart.target': 'the roles or nodes to restart [all but ready-made databases]',
+  },
+  schema: {
+    variants: (names) => [
+      {
+        order: z.array(names.node).describe('the nodes to restart, in turn'),
+        graceSeconds: z.number().min(0).optional().describe('the time from SIGTERM to SIGKILL'),
+      },
+    ],
+  },
+};
 
 /**
  * The nodes that `restart.target` names. By default, all except those of ready-made roles (the

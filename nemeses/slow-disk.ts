@@ -5,7 +5,7 @@ import type { DiskReading } from '../src/core/seams/host-faults.ts';
 import { hostFaultNemesis } from './host-fault.ts';
 import { disksOf } from './clocks-and-disks.ts';
 import { diskEffect } from './disk-effect.ts';
-import { nodeAimFields, switchField } from './schema/common.ts';
+import { switchField } from './schema/common.ts';
 
 /** The fields of a `start`, besides its target. */
 export interface SlowDiskFault {
@@ -21,21 +21,6 @@ export const slowDisk = hostFaultNemesis<SlowDiskFault, DiskReading>({
   family: 'slow-disk',
   description: `makes every sync of nodes' disks take ${syncMsMin} to ${syncMsMax} ms`,
   needs: ['disks.slow'],
-  schema: {
-    variants: (names) => [
-      {
-        ...nodeAimFields(names),
-        syncMs: z.number().min(0).describe('how long each sync takes'),
-        overlaps: switchField('writes to a file can finish during its sync'),
-      },
-    ],
-  },
-  options: {},
-  drawFaults: (_, isReal) => (random) => ({
-    syncMs: Math.round(logUniform(random.fork('sync'), syncMsMin, syncMsMax)),
-    // Not always: such a sync takes effect sooner, so a crash loses fewer early acknowledgements.
-    ...(isReal === true && random.fork('overlaps').chance(0.5) && { overlaps: true }),
-  }),
   install: (cluster, node, { syncMs, overlaps }) => disksOf(cluster).slow(node, syncMs, overlaps),
   heal: (cluster, node) => disksOf(cluster).heal(node),
   read: (cluster, node) => disksOf(cluster).read(node),
@@ -46,4 +31,14 @@ export const slowDisk = hostFaultNemesis<SlowDiskFault, DiskReading>({
       isMet: ({ hits }) => hits.slow > 0,
       otherwise: 'no sync was attempted during the fault',
     }),
+
+  drawFaults: (_, isReal) => (random) => ({
+    syncMs: Math.round(logUniform(random.fork('sync'), syncMsMin, syncMsMax)),
+    // Not always: such a sync takes effect sooner, so a crash loses fewer early acknowledgements.
+    ...(isReal === true && random.fork('overlaps').chance(0.5) && { overlaps: true }),
+  }),
+  fields: () => ({
+    syncMs: z.number().min(0).describe('how long each sync takes'),
+    overlaps: switchField('writes to a file can finish during its sync'),
+  }),
 });

@@ -5,7 +5,6 @@
 import { z } from 'zod';
 import { logUniform } from '../src/core/random.ts';
 import { degradedLinkNemesis } from './degraded-link.ts';
-import { linkAimFields } from './schema/common.ts';
 
 /**
  * The one-way latency ranges from that between cities to more than an election timeout allows.
@@ -21,21 +20,6 @@ export const slowLink = degradedLinkNemesis({
   family: 'slow-link',
   description: `delays what is sent over links by ${latencyMsMin} to ${latencyMsMax} ms each way, with jitter of up to half as much`,
   kind: 'delay',
-  schema: {
-    variants: (names) => [
-      {
-        ...linkAimFields(names),
-        kind: z.literal('delay').describe('always this value'),
-        latencyMs: z.number().min(0).describe('the delay each way'),
-        jitterMs: z.number().min(0).describe('how much the delay varies'),
-      },
-    ],
-    implied({ latencyMs }, drawn) {
-      if (typeof latencyMs !== 'number') return {};
-      const jitterShare = Number(drawn['jitterMs']) / Number(drawn['latencyMs']);
-      return { jitterMs: Math.floor(latencyMs * jitterShare) };
-    },
-  },
   drawFault(random) {
     const latencyMs = Math.round(logUniform(random.fork('latency'), latencyMsMin, latencyMsMax));
     const jitterMs = Math.round(latencyMs * jitterShareMax * random.fork('jitter').fraction());
@@ -45,4 +29,15 @@ export const slowLink = degradedLinkNemesis({
   isAffected: (roundTripMs, { latencyMs, jitterMs }) =>
     roundTripMs >= 2 * (latencyMs - jitterMs) - roundingMs,
   bytesToHeal: 0,
+
+  fields: () => ({
+    kind: z.literal('delay').describe('always this value'),
+    latencyMs: z.number().min(0).describe('the delay each way'),
+    jitterMs: z.number().min(0).describe('how much the delay varies'),
+  }),
+  implied({ latencyMs }, drawn) {
+    if (typeof latencyMs !== 'number') return {};
+    const jitterShare = Number(drawn['jitterMs']) / Number(drawn['latencyMs']);
+    return { jitterMs: Math.floor(latencyMs * jitterShare) };
+  },
 });

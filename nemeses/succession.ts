@@ -52,48 +52,11 @@ const termMsMax = 200;
 const pollMs = 20;
 const electionMsMax = 4000;
 
-export const succession = {
+export const succession: Nemesis<SuccessionFault> = {
   family: 'succession',
   description: 'cuts off each new leader soon after its election, and reconnects the one before',
   needs: ['links.blackhole'],
-  schema: {
-    variants: (names) => [
-      {
-        ...orderFields(names),
-        termsMs: z.array(z.number().min(0)).describe('how long each leader may lead'),
-        withFollower: z.array(z.boolean()).describe('whether a follower is cut off with each'),
-        electionMs: z.number().min(0).optional().describe('how long to wait for each new leader'),
-        alsoFrom: z
-          .array(names.node)
-          .optional()
-          .describe('nodes of other roles that each leader loses too'),
-        mayLackGenerations: switchField('a leader also counts as new if a majority names it'),
-        comparesClaims: switchField('without generations, stale claims to lead are ignored'),
-      },
-    ],
-  },
   needsLeader: true,
-  options: { 'succession.target': 'the roles whose leaders are cut off' },
-
-  generator(context) {
-    const { random, stability } = context;
-    const scopes = groupsOf(context);
-    return faultCycle({
-      random,
-      stability,
-      draw: (drawn): SuccessionFault => {
-        const leaders = drawn.integer(leadersMin, leadersMax);
-        const leaderRandoms = Array.from({ length: leaders }, (_, n) => drawn.fork(`leader/${n}`));
-        const { role, nodes } = drawn.fork('role').pick(scopes);
-        return {
-          termsMs: leaderRandoms.map((one) => Math.round(logUniform(one, termMsMin, termMsMax))),
-          withFollower: leaderRandoms.map((one) => one.fork('follower').chance(0.5)),
-          ...(role && { role: role.name }),
-          order: drawn.fork('order').shuffle(nodes),
-        };
-      },
-    });
-  },
 
   async apply({ value }, whole) {
     const fault = value as SuccessionFault;
@@ -115,7 +78,44 @@ export const succession = {
   },
 
   heal: healCuts,
-} satisfies Nemesis;
+
+  generator(context) {
+    const { random, stability } = context;
+    const scopes = groupsOf(context);
+    return faultCycle({
+      random,
+      stability,
+      draw: (drawn): SuccessionFault => {
+        const leaders = drawn.integer(leadersMin, leadersMax);
+        const leaderRandoms = Array.from({ length: leaders }, (_, n) => drawn.fork(`leader/${n}`));
+        const { role, nodes } = drawn.fork('role').pick(scopes);
+        return {
+          termsMs: leaderRandoms.map((one) => Math.round(logUniform(one, termMsMin, termMsMax))),
+          withFollower: leaderRandoms.map((one) => one.fork('follower').chance(0.5)),
+          ...(role && { role: role.name }),
+          order: drawn.fork('order').shuffle(nodes),
+        };
+      },
+    });
+  },
+  options: { 'succession.target': 'the roles whose leaders are cut off' },
+  schema: {
+    variants: (names) => [
+      {
+        ...orderFields(names),
+        termsMs: z.array(z.number().min(0)).describe('how long each leader may lead'),
+        withFollower: z.array(z.boolean()).describe('whether a follower is cut off with each'),
+        electionMs: z.number().min(0).optional().describe('how long to wait for each new leader'),
+        alsoFrom: z
+          .array(names.node)
+          .optional()
+          .describe('nodes of other roles that each leader loses too'),
+        mayLackGenerations: switchField('a leader also counts as new if a majority names it'),
+        comparesClaims: switchField('without generations, stale claims to lead are ignored'),
+      },
+    ],
+  },
+};
 
 /**
  * The groups of nodes that elect leaders. If none does, returns all scopes, so that the run reports

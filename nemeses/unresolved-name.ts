@@ -36,22 +36,19 @@ const pollNs = 200 * nsPerMs;
 /** The JVM's default of `networkaddress.cache.negative.ttl`. */
 const negativeCacheSeconds = 10;
 
-export const unresolvedName: Nemesis = healingAfterApply({
+export const unresolvedName: Nemesis<UnresolvedNameFault> = healingAfterApply({
   family,
   description: `kills nodes, lets look-ups of their names fail, and restarts a peer meanwhile (targets: ${targetNames.join(', ')})`,
   needs: ['nodes.kill', 'names.withdraw'],
-  schema: {
-    variants: (names) => [
-      {
-        ...nodeAimFields(names),
-        peer: names.node.optional().describe('the node to restart meanwhile'),
-        resolves: switchField('the nodes are down, but their names still resolve'),
-      },
-    ],
-  },
   isOnlyByName: true,
-  options: targetOption(family),
-  asksForLeader: (options) => asksForLeader(family, options),
+  apply: ({ value }, cluster) => stopTargets(cluster, value as UnresolvedNameFault),
+  async heal(cluster) {
+    await cluster.names!.restore();
+    const report = await kill.heal(cluster);
+    while (await mayCacheFailure(cluster)) await sleep(cluster.clock, pollNs);
+    return report;
+  },
+
   generator(context) {
     const { random, stability, options, leaderFirst, topology } = context;
     const drawTarget = drawTargets(family, options, context, { leaderFirst });
@@ -63,12 +60,16 @@ export const unresolvedName: Nemesis = healingAfterApply({
     };
     return faultCycle({ random, stability, draw });
   },
-  apply: ({ value }, cluster) => stopTargets(cluster, value as UnresolvedNameFault),
-  async heal(cluster) {
-    await cluster.names!.restore();
-    const report = await kill.heal(cluster);
-    while (await mayCacheFailure(cluster)) await sleep(cluster.clock, pollNs);
-    return report;
+  options: targetOption(family),
+  asksForLeader: (options) => asksForLeader(family, options),
+  schema: {
+    variants: (names) => [
+      {
+        ...nodeAimFields(names),
+        peer: names.node.optional().describe('the node to restart meanwhile'),
+        resolves: switchField('the nodes are down, but their names still resolve'),
+      },
+    ],
   },
 });
 

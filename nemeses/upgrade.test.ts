@@ -44,9 +44,9 @@ describe('a rolling upgrade', () => {
     const { cluster } = withVersions();
     for (const node of nodes) await cluster.nodes.kill(node);
     const report = await upgrade.apply(start(true), cluster);
-    expect(await report.measure()).toMatchObject({ hit: false });
+    expect(await report.measure!()).toMatchObject({ hit: false });
     await cluster.nodes.restart(n1);
-    expect(await report.measure()).toEqual({ hit: true });
+    expect(await report.measure!()).toEqual({ hit: true });
     await upgrade.heal(cluster);
   });
 

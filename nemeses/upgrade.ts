@@ -29,7 +29,7 @@ import { scopesOf } from './scopes.ts';
 /** The value of a `start`. */
 interface Upgrade {
   readonly order: readonly NodeId[];
-  readonly back: boolean;
+  readonly back?: boolean;
 }
 
 const settleSecondsMax = 20;
@@ -38,35 +38,12 @@ const pollMs = 100;
 /** The nodes of each cluster that stay at the new version. */
 const upgraded = new WeakMap<Nodes, readonly NodeId[]>();
 
-export const upgrade = {
+export const upgrade: Nemesis<Upgrade> = {
   family: 'upgrade',
   description:
     'restarts one node after the other with the next version of the system, and later with the old one again',
   needs: ['nodes.kill', 'nodes.upgrade'],
-  schema: {
-    variants: (names) => [
-      {
-        order: z.array(names.node).describe('the nodes to upgrade, in turn'),
-        back: switchField('healing returns them to the old version'),
-      },
-    ],
-  },
   needsNextVersion: true,
-  options: {
-    'upgrade.back': 'yes, or no if nodes stay at the next version [yes]',
-    'upgrade.target': 'the roles or nodes to upgrade [all that have a next version]',
-  },
-  generator(context) {
-    const { random, stability, options } = context;
-    const nodes = nodesToUpgrade(context);
-    const back = !('upgrade.back' in options) || goesBack(options);
-    const draw = (drawn: typeof random): Upgrade => ({
-      order: drawn.fork('order').shuffle(nodes),
-      back,
-    });
-    const rolling = faultCycle({ random, stability, draw });
-    return back ? rolling : limit(1, rolling);
-  },
   async apply({ value }, cluster) {
     const { order, back } = value as Upgrade;
     if (!back) upgraded.set(cluster.nodes, order);
@@ -87,7 +64,31 @@ export const upgrade = {
       ? report
       : { outcome: 'indeterminate', evidence: { ...report.evidence, failures } };
   },
-} satisfies Nemesis;
+
+  generator(context) {
+    const { random, stability, options } = context;
+    const nodes = nodesToUpgrade(context);
+    const back = !('upgrade.back' in options) || goesBack(options);
+    const draw = (drawn: typeof random): Upgrade => ({
+      order: drawn.fork('order').shuffle(nodes),
+      back,
+    });
+    const rolling = faultCycle({ random, stability, draw });
+    return back ? rolling : limit(1, rolling);
+  },
+  options: {
+    'upgrade.back': 'yes, or no if nodes stay at the next version [yes]',
+    'upgrade.target': 'the roles or nodes to upgrade [all that have a next version]',
+  },
+  schema: {
+    variants: (names) => [
+      {
+        order: z.array(names.node).describe('the nodes to upgrade, in turn'),
+        back: switchField('healing returns them to the old version'),
+      },
+    ],
+  },
+};
 
 function nodesToUpgrade(context: NemesisContext): readonly NodeId[] {
   const scopes = scopesOf('upgrade.target', context.options, context);

@@ -6,50 +6,39 @@
 import { z } from 'zod';
 import { usageError } from '../src/core/errors.ts';
 import type { HalfOpenMode } from '../src/core/seams/connections.ts';
-import type { Nemesis } from '../src/core/seams/nemesis.ts';
 import { nodeFaultNemesis } from './node-fault.ts';
 import { choice } from './options.ts';
-import { nodeAimFields } from './schema/common.ts';
 
 const option = 'vanish.connections';
 const modes = ['reset', 'stay', 'silent'] as const satisfies HalfOpenMode[];
 
-const nodeFault = nodeFaultNemesis({
+const nodeFault = nodeFaultNemesis<{ readonly connections?: HalfOpenMode }>({
   family: 'vanish',
   description: 'ends nodes without closing their connections, and later restarts them',
   needs: ['nodes.kill', 'links.half-open'],
-  schema: {
-    variants: (names) => [
-      {
-        ...nodeAimFields(names),
-        connections: z.enum(modes).optional().describe('what becomes of half-open connections'),
-      },
-    ],
-  },
   stateAfter: 'dead',
-  variants: {
-    options: {
-      [option]:
-        'what becomes of half-open connections when the host is back: reset, stay (until they are used) or silent (even then) [reset]',
-    },
-    choose(options) {
-      const [connections, ...others] =
-        option in options ? choice(options, option, modes) : ['reset'];
-      if (others.length > 0)
-        throw usageError(`option ${option} takes one of reset, stay and silent`);
-      return { fields: { connections }, options };
-    },
-  },
-  async apply({ links, nodes }, node, start) {
-    const { connections = 'reset' } = start as { connections?: HalfOpenMode };
+  async apply({ links, nodes }, node, { connections = 'reset' }) {
     const halfOpen = await links.connections!.vanish(node, connections);
     await nodes.kill(node);
     return { state: 'dead', halfOpen };
   },
   undo: (nodes, node) => nodes.restart(node),
+
+  options: {
+    [option]:
+      'what becomes of half-open connections when the host is back: reset, stay (until they are used) or silent (even then) [reset]',
+  },
+  parseOptions(options) {
+    const [connections, ...others] = option in options ? choice(options, option, modes) : [];
+    if (others.length > 0) throw usageError(`option ${option} takes one of reset, stay and silent`);
+    return { connections: connections ?? 'reset' };
+  },
+  fields: () => ({
+    connections: z.enum(modes).optional().describe('what becomes of half-open connections'),
+  }),
 });
 
-export const vanish: Nemesis = {
+export const vanish: typeof nodeFault = {
   ...nodeFault,
   // The host must reappear even if the healing of another fault has restarted its node.
   async heal(cluster) {

@@ -43,19 +43,10 @@ export function openRosters(
   return rosters;
 }
 
-export const memberChangeNemesis: Nemesis = healingAfterApply({
+export const memberChangeNemesis: Nemesis<MemberChangeFault> = healingAfterApply({
   family: memberChangeFamily,
   description: 'removes members of a consensus group, and adds them again',
   needs: ['nodes.kill'],
-  schema: {
-    variants: ({ node }) => [
-      { kind: z.enum(['remove', 'add']), member: node, witnesses: z.array(node) },
-      { kind: z.literal('request-removal'), member: node, at: node },
-      { kind: z.literal('stop'), member: node },
-    ],
-  },
-  options: {},
-  generator: () => nothing,
   apply({ value }, { clock }) {
     const fault = value as MemberChangeFault;
     return apply(rostersByRun.get(clock)!.get(fault.member)!, fault);
@@ -65,6 +56,16 @@ export const memberChangeNemesis: Nemesis = healingAfterApply({
     const failures = (await Promise.all(rosters.map((roster) => roster.restore()))).flat();
     if (failures.length === 0) return { outcome: 'installed', evidence: {} };
     return { outcome: 'indeterminate', evidence: { why: failures.join('; ') } };
+  },
+
+  generator: () => nothing,
+  options: {},
+  schema: {
+    variants: ({ node }) => [
+      { kind: z.enum(['remove', 'add']), member: node, witnesses: z.array(node) },
+      { kind: z.literal('request-removal'), member: node, at: node },
+      { kind: z.literal('stop'), member: node },
+    ],
   },
 });
 

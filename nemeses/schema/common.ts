@@ -1,9 +1,22 @@
 /** The fields that several nemeses share. */
 import { z } from 'zod';
 import { isCrashState, randomState } from '../../src/core/faults/crash-state.ts';
-import type { FaultVariant, NameTypes } from '../../src/core/seams/fault-schema.ts';
+import type { FaultSchema, FaultVariant, NameTypes } from '../../src/core/seams/fault-schema.ts';
 import { linkTargetNames } from '../link-targets.ts';
 import { targetNames } from '../targets.ts';
+
+export interface OwnFields extends Pick<FaultSchema, 'implied'> {
+  /** The fields of a `start` besides its targets, or several variants of them. */
+  readonly fields?: () => FaultVariant | FaultVariant[];
+}
+
+export const targetedSchema = (
+  aimFields: (names: NameTypes) => FaultVariant,
+  { fields, implied }: OwnFields,
+): FaultSchema => ({
+  variants: (names) => [fields?.() ?? {}].flat().map((own) => Object.assign(aimFields(names), own)),
+  ...(implied && { implied }),
+});
 
 export const nodeAimFields = (names: NameTypes): FaultVariant =>
   rankedFields({

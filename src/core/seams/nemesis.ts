@@ -87,14 +87,16 @@ export interface CustomNemesis {
   preview(topology: Topology, node: NodeId, addressOf: (node: NodeId) => Address): string[];
 }
 
-/** In the comments below, `all` means `--nemesis all`. */
-export interface Nemesis {
+/** `Value` is that of its `start`. In the comments below, `all` means `--nemesis all`. */
+export interface Nemesis<Value = object> {
   /** Names its thread in the history and its value of `--nemesis`: `partition`. */
   readonly family: string;
   readonly description: string;
   readonly needs: readonly Capability[];
   /** The fields of its `start`. */
   readonly schema: FaultSchema;
+  /** Never set. It lets the compiler check the faults that steps inject. */
+  readonly valueType?: Value;
   readonly custom?: CustomNemesis;
   /** The built-in system whose maintenance it performs, and the only one that it runs on. */
   readonly onlyFor?: string;
