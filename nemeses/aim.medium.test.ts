@@ -157,7 +157,7 @@ describe('kill.disk=empty', () => {
 
   test('hits replicas, and a role without any only if it is named', () => {
     expect(aims(drawn(kill, empty))).toEqual(['etcd:leader', 'etcd:one']);
-    expect(refusal(kill, empty, shopRoles)).toContain('needs others to copy from');
+    expect(refusal(kill, empty, shopRoles)).toContain('needs replicas to recover from');
     expect(aims(drawn(kill, { ...empty, 'kill.target': 'db' }))).toEqual(['db:one']);
     expect(refusal(kill, { ...empty, 'kill.target': 'etcd:all' })).toContain('one node at a time');
   });
@@ -175,7 +175,7 @@ describe('partition options', () => {
     [{ 'partition.groups': 'api/payments' }, 'payments has faults: false'],
     [{ 'partition.groups': 'api-1/api-2' }, 'no link joins the groups'],
     [{ 'partition.groups': 'api-1/api' }, 'api-1 is named twice'],
-    [{ 'partition.groups': 'api/db', 'partition.target': 'db' }, 'exclude each other'],
+    [{ 'partition.groups': 'api/db', 'partition.target': 'db' }, 'are mutually exclusive'],
     [{ 'partition.shape': 'halves', 'partition.target': 'api' }, 'api has too few'],
   ])('%j are refused', (options, why) => {
     expect(refusal(partition, options)).toContain(why);

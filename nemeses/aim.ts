@@ -166,7 +166,7 @@ function candidatesInAllRoles<Keyword extends string>(
   if (suited.length > 0) return suited.map((scope) => ({ target, scope }));
   const largest = scopes.reduce((a, b) => (b.nodes.length > a.nodes.length ? b : a));
   throw usageError(
-    `option ${option}: ${target} means something within one role, and no replicated role is large enough`,
+    `option ${option}: ${target} applies within one role, and no replicated role is large enough`,
     `name the role: ${largest.role!.name}:${target}`,
   );
 }

@@ -61,7 +61,7 @@ export const clock = hostFaultNemesis<ClockFault, ObservedClock>({
     return [
       { mode: z.literal('offset').describe('the clock jumps once'), offsetMs },
       { mode: z.literal('drift').describe('the clocks run fast or slow'), rate },
-      { mode: z.literal('strobe').describe('it jumps to and fro'), offsetMs, periodMs },
+      { mode: z.literal('strobe').describe('the clock jumps back and forth'), offsetMs, periodMs },
     ];
   },
 });

@@ -16,7 +16,7 @@ test.each([{ 'disk-damage.mode': 'truncate' }, { 'disk-damage.lasting': 'true' }
       expect.stringMatching(/^n\d$/),
       expect.stringMatching(/^n\d$/),
     ]);
-    expect(() => targetsOf(options, 2)).toThrow('need a majority that is spared');
+    expect(() => targetsOf(options, 2)).toThrow('need an undamaged majority');
   },
 );
 

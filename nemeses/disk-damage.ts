@@ -70,7 +70,7 @@ const damageAnyTarget = hostFaultNemesis<DamageRequest, FaultyDisk>({
   options: damageOptions,
   fields: () => ({
     files: z.string().optional().describe('a glob of the files to damage'),
-    truncates: switchField('cuts a file off instead of flipping a bit'),
+    truncates: switchField('truncates a file instead of flipping a bit'),
     lasting: switchField('the damage stays while the node runs on it'),
     ofKind: z
       .strictObject({
@@ -121,7 +121,7 @@ function drawMinority({ nodes, topology, random }: NemesisContext): readonly str
   );
   if (minority.length > 0) return minority;
   throw usageError(
-    'options of disk-damage: truncated files and lasting damage need a majority that is spared',
+    'options of disk-damage: truncated files and lasting damage need an undamaged majority',
     `--nodes 3, or name the nodes in ${targetOption}`,
   );
 }

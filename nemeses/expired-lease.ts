@@ -32,7 +32,7 @@ const writePollMs = 10;
 
 export const expiredLease: Nemesis<LeaseFault | HeldWrite> = {
   family: 'expired-lease',
-  description: 'holds a write of the owner of a Redis lock until another owner has had the lock',
+  description: 'delays a write by the holder of a Redis lock until another client has acquired it',
   needs: ['links.stall'],
   isOnlyByName: true,
   async apply({ value }, cluster) {
@@ -69,7 +69,7 @@ export const expiredLease: Nemesis<LeaseFault | HeldWrite> = {
   schema: {
     variants: (names) => [
       {
-        leaseMsMax: z.number().min(0).describe('longer leases are left alone'),
+        leaseMsMax: z.number().min(0).describe('longer leases are ignored'),
         senders: z.array(names.host).optional().describe('the nodes that take the leases'),
         order: z.array(names.node).optional().describe('the servers that grant them'),
         target: z.literal('all').optional().describe('always this value'),

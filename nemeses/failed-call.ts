@@ -27,7 +27,7 @@ interface FailureFields {
 export const failedCall = callFaultNemesis<FailureFields>({
   family: 'failed-call',
   description:
-    'fails one call to a file, such as an open, read, write, sync or rename, and restarts these nodes afterwards',
+    'fails one file system call, such as an open, read, write, sync or rename, and restarts these nodes afterwards',
   calls: diskCalls.filter((call) => call !== 'line'),
 
   inject(cluster, targets, call, fault) {

@@ -15,7 +15,7 @@ const family = 'failover';
 export const failover: Nemesis = {
   family,
   description:
-    'makes the open connections to PostgreSQL, MySQL and Redis read-only for good; new ones work',
+    'makes the open connections to PostgreSQL, MySQL and Redis permanently read-only; new ones work',
   needs: ['links.errors'],
   isOnlyByName: true,
   apply: ({ value }, cluster) =>

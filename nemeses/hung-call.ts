@@ -33,7 +33,7 @@ const afterReleaseMs = 200;
 
 export const hungCall = callFaultNemesis<HoldFields>({
   family: 'hung-call',
-  description: 'holds a call to a file, such as a sync, as a hung disk does',
+  description: 'blocks a file system call, such as a sync, as a hung disk does',
   calls: diskCalls,
 
   async inject(cluster, targets, call, fault) {

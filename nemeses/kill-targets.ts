@@ -36,7 +36,7 @@ function expandKeyword(keyword: string, layout: ClusterLayout): readonly string[
   const lacksReplicas = layout.topology ? replicated.length === 0 : layout.nodes.length === 1;
   if (lacksReplicas)
     throw usageError(
-      'option kill.disk: an emptied node needs others to copy from',
+      'option kill.disk: an emptied node needs replicas to recover from',
       layout.topology ? 'name a role that may lose its data in kill.target' : '--nodes 3',
     );
   requireSingleNode(keyword, keyword);

@@ -27,7 +27,7 @@ const disks = ['kept', 'empty'] as const;
 
 const killNodes = nodeFaultNemesis<KillFields>({
   family: 'kill',
-  description: 'kills nodes without warning and later restarts them on their old disk',
+  description: 'kills nodes with SIGKILL, and later restarts them with their data',
   needs: ['nodes.kill'],
   stateAfter: 'dead',
 
@@ -75,6 +75,6 @@ function parseOptions(options: Options): KillFields {
   const [again] = 'kill.again' in options ? choice(options, 'kill.again', ['true', 'false']) : [];
   if (disk !== 'empty') return again === 'true' ? { again: true } : {};
   if (again === 'true')
-    throw usageError('options kill.again and kill.disk=empty exclude each other');
+    throw usageError('options kill.again and kill.disk=empty are mutually exclusive');
   return { disk };
 }

@@ -30,7 +30,8 @@ interface LateMessageFault extends TargetedLinks {
 
 export const lateMessage: Nemesis = {
   family,
-  description: 'makes single messages 1 to 3 s late, one way; the rest of their connection waits',
+  description:
+    'delays single messages by 1 to 3 s in one direction; later data on the connection queues behind them',
   needs: ['links.late'],
   async apply({ value }, cluster) {
     const drawn = value as LateMessageFault;

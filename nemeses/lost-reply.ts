@@ -92,14 +92,14 @@ export const lostReply: Nemesis = {
   options: {
     ...linkTargetOption(family),
     [`${family}.mode`]:
-      'what becomes of a connection that lost a reply: reset, close, hang (silent until the fault is healed)',
+      'what happens to a connection that lost a reply: reset, close, hang (silent until the fault is healed)',
   },
   asksForLeader: (options) => asksForLeader(family, options),
   schema: {
     variants: (names) => [
       {
         ...linkAimFields(names),
-        mode: z.enum(modes).describe('what becomes of the connection'),
+        mode: z.enum(modes).describe('what happens to the connection'),
         share: shareField('the share of replies that are lost'),
         durableShare: shareField(
           'the share for commits and for writes outside a transaction',

@@ -14,7 +14,7 @@ const transferMs = 100;
 
 export const narrowLink = degradedLinkNemesis({
   family: 'narrow-link',
-  description: `limits what links carry to ${kilobytesPerSecMin} to ${kilobytesPerSecMax} kB/s each way`,
+  description: `limits the bandwidth of links to ${kilobytesPerSecMin} to ${kilobytesPerSecMax} kB/s each way`,
   kind: 'limit',
   drawFault: (random) => ({
     kind: 'limit',

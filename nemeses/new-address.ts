@@ -98,7 +98,7 @@ async function restartMoved({ nodes, names, clock }: Cluster, node: NodeId): Pro
 }
 
 async function effectOn({ names }: Cluster, moved: readonly NodeId[]): Promise<FaultEffect> {
-  let why = `no node dialled ${moved.join(' or ')} after the move`;
+  let why = `no node connected to ${moved.join(' or ')} after the move`;
   for (const { node, following, stale } of await names!.moves()) {
     if (!moved.includes(node)) continue;
     if (await names!.undoIfPinned(node)) why = whyPinned(node);

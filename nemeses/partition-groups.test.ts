@@ -27,7 +27,7 @@ describe('named groups', () => {
   test.each([
     ['n1,n2/n3,n9', 'unknown node "n9"'],
     ['n1,n2/n2,n3', 'n2 is named twice'],
-    ['n1,n2', 'n1,n2 is one group only'],
+    ['n1,n2', 'n1,n2 has only one group'],
     ['n1,n2/', 'n1,n2/ has an empty name'],
   ])('%s is refused before anything starts', (text, why) => {
     expect(() => firstFaults(partition, 1, { 'partition.groups': text })).toThrow(

@@ -16,7 +16,7 @@ export type PartitionGroups = readonly (readonly NodeId[])[];
 export function readGroups(text: string, layout: ClusterLayout): PartitionGroups {
   const named = text.split('/').map((group) => group.split(',').map((name) => name.trim()));
   if (named.length === 1)
-    throw invalidGroups(`${text} is one group only`, 'separate groups by a slash: n1,n2/n3');
+    throw invalidGroups(`${text} has only one group`, 'separate groups by a slash: n1,n2/n3');
   if (named.some((group) => group.includes('')))
     throw invalidGroups(`${text} has an empty name`, 'for example n1,n2/n3');
   const seen = new Set<NodeId>();

@@ -166,7 +166,7 @@ function splitDrawer(
   if (groupsOption !== undefined) {
     const conflicting = ['partition.shape', 'partition.target'].find((name) => name in options);
     if (conflicting !== undefined)
-      throw usageError(`options partition.groups and ${conflicting} exclude each other`);
+      throw usageError(`options partition.groups and ${conflicting} are mutually exclusive`);
     const groups = readGroups(groupsOption, context);
     const participants = topology === undefined ? nodes : groups.flat();
     return (random) => ({ groups, order: random.fork('order').shuffle(participants) });

@@ -21,7 +21,7 @@ interface LagFault {
 
 export const replicaLag: Nemesis = {
   family: 'replica-lag',
-  description: 'holds back what PostgreSQL, MySQL and Redis stream to their replicas',
+  description: 'stalls the replication streams of PostgreSQL, MySQL and Redis',
   needs: ['links.stall'],
   isOnlyByName: true,
   async apply({ value }, cluster, clients) {

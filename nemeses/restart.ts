@@ -42,7 +42,7 @@ const leftDown = new WeakMap<Nodes, Set<NodeId>>();
 export const restart: Nemesis<Roll> = {
   family: 'restart',
   description:
-    'restarts one node after the other as a deployment does: SIGTERM, a grace period, then SIGKILL',
+    'performs a rolling restart, as a deployment does: SIGTERM, a grace period, then SIGKILL',
   needs: ['nodes.terminate'],
   isForServers: true,
   apply: ({ value }, cluster) => roll(cluster, value as Roll),

@@ -18,7 +18,7 @@ const roundingMs = 2;
 
 export const slowLink = degradedLinkNemesis({
   family: 'slow-link',
-  description: `delays what is sent over links by ${latencyMsMin} to ${latencyMsMax} ms each way, with jitter of up to half as much`,
+  description: `increases the latency of links by ${latencyMsMin} to ${latencyMsMax} ms each way, with jitter of up to half as much`,
   kind: 'delay',
   drawFault(random) {
     const latencyMs = Math.round(logUniform(random.fork('latency'), latencyMsMin, latencyMsMax));

@@ -54,7 +54,7 @@ const electionMsMax = 4000;
 
 export const succession: Nemesis<SuccessionFault> = {
   family: 'succession',
-  description: 'cuts off each new leader soon after its election, and reconnects the one before',
+  description: 'cuts off each new leader soon after its election, and reconnects the previous one',
   needs: ['links.blackhole'],
   needsLeader: true,
 
@@ -128,7 +128,7 @@ function groupsOf(context: NemesisContext): readonly TargetScope[] {
   const named = context.options['succession.target'];
   if (named !== undefined && !scopes.every(elects))
     throw usageError(
-      `option succession.target: leaders follow each other only in a replicated role, not in ${named}`,
+      `option succession.target: leaders are elected only in a replicated role, not in ${named}`,
       'a role is replicated if it has several nodes, and `ports.peers` or `status`',
     );
   return scopes.some(elects) ? scopes.filter(elects) : scopes;

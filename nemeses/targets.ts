@@ -36,11 +36,11 @@ export const targets = {
     pick: (candidates) => leaderFirst(candidates).slice(0, 1),
   },
   minority: {
-    description: 'as many as a quorum can do without',
+    description: 'the largest minority',
     pick: ({ order }) => order.slice(0, order.length - majorityOf(order.length)),
   },
   majority: {
-    description: 'as many as a quorum',
+    description: 'the smallest majority',
     pick: ({ order }) => order.slice(0, majorityOf(order.length)),
   },
   all: { description: 'every node', pick: ({ order }) => order },

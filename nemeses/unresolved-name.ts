@@ -38,7 +38,7 @@ const negativeCacheSeconds = 10;
 
 export const unresolvedName: Nemesis<UnresolvedNameFault> = healingAfterApply({
   family,
-  description: `kills nodes, lets look-ups of their names fail, and restarts a peer meanwhile (targets: ${targetNames.join(', ')})`,
+  description: `kills nodes, makes DNS lookups of their names fail, and restarts a peer meanwhile (targets: ${targetNames.join(', ')})`,
   needs: ['nodes.kill', 'names.withdraw'],
   isOnlyByName: true,
   apply: ({ value }, cluster) => stopTargets(cluster, value as UnresolvedNameFault),

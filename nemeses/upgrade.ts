@@ -41,7 +41,7 @@ const upgraded = new WeakMap<Nodes, readonly NodeId[]>();
 export const upgrade: Nemesis<Upgrade> = {
   family: 'upgrade',
   description:
-    'restarts one node after the other with the next version of the system, and later with the old one again',
+    'performs a rolling upgrade to the next version of the system, and later rolls it back',
   needs: ['nodes.kill', 'nodes.upgrade'],
   needsNextVersion: true,
   async apply({ value }, cluster) {

@@ -14,7 +14,7 @@ const modes = ['reset', 'stay', 'silent'] as const satisfies HalfOpenMode[];
 
 const nodeFault = nodeFaultNemesis<{ readonly connections?: HalfOpenMode }>({
   family: 'vanish',
-  description: 'ends nodes without closing their connections, and later restarts them',
+  description: 'kills nodes without closing their connections, and later restarts them',
   needs: ['nodes.kill', 'links.half-open'],
   stateAfter: 'dead',
   async apply({ links, nodes }, node, { connections = 'reset' }) {
@@ -26,7 +26,7 @@ const nodeFault = nodeFaultNemesis<{ readonly connections?: HalfOpenMode }>({
 
   options: {
     [option]:
-      'what becomes of half-open connections when the host is back: reset, stay (until they are used) or silent (even then) [reset]',
+      'what happens to half-open connections when the host is back: reset, stay (until they are used) or silent (even then) [reset]',
   },
   parseOptions(options) {
     const [connections, ...others] = option in options ? choice(options, option, modes) : [];
@@ -34,7 +34,7 @@ const nodeFault = nodeFaultNemesis<{ readonly connections?: HalfOpenMode }>({
     return { connections: connections ?? 'reset' };
   },
   fields: () => ({
-    connections: z.enum(modes).optional().describe('what becomes of half-open connections'),
+    connections: z.enum(modes).optional().describe('what happens to half-open connections'),
   }),
 });
 

@@ -50,9 +50,16 @@ export const rankedFields = (choice: FaultVariant): FaultVariant => ({
 export const pointFields = (names: NameTypes): FaultVariant => ({
   ...nodeAimFields(names),
   seed: z.string().optional().describe('without `at`, chooses among the least tried'),
-  during: z.enum(['start', 'stop']).optional().describe('starts or stops the nodes to get there'),
-  waitMs: z.number().min(0).optional().describe('the time to get there, by default 5 s'),
-  actionMs: z.number().min(0).optional().describe('extra time to get there'),
+  during: z
+    .enum(['start', 'stop'])
+    .optional()
+    .describe('starts or stops the nodes to reach the point'),
+  waitMs: z
+    .number()
+    .min(0)
+    .optional()
+    .describe('the timeout for reaching the point, by default 5 s'),
+  actionMs: z.number().min(0).optional().describe('extra time to reach the point'),
 });
 
 export const switchField = (description: string): z.ZodType =>
