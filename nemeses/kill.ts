@@ -17,7 +17,7 @@ import { choice, type Options } from './options.ts';
 import { noteRestartDelay, restartAfterDelay } from './restart-delay.ts';
 import { switchField } from './schema/common.ts';
 
-interface KillFields {
+export interface KillFields {
   readonly disk?: (typeof disks)[number];
   readonly again?: boolean;
   readonly restartDelayMs?: number;

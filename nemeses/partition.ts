@@ -48,7 +48,7 @@ import { effectTimeFrom } from './effect-time.ts';
 export type PartitionFault = { readonly mode: Mode } & (DrawnSplit | GroupSplit);
 type Mode = (typeof modes)[number];
 
-interface WiredFault {
+export interface WiredFault {
   readonly wiring: Wiring;
   readonly order: readonly NodeId[];
   readonly shape?: string;

@@ -22,7 +22,7 @@ import type { Options } from './options.ts';
 import { crashStateType } from './schema/common.ts';
 
 /** The fields of a `start`, besides its targets. */
-interface PowerLossFields {
+export interface PowerLossFields {
   /** The name of a crash state. Without one, the disk draws what becomes of each file. */
   readonly state?: string | undefined;
 }

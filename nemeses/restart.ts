@@ -21,7 +21,7 @@ import { scopesOf } from './scopes.ts';
 import { unlessUnused } from './unused-role.ts';
 
 /** The value of a `start`. */
-interface Roll {
+export interface Roll {
   readonly order: readonly NodeId[];
   /** Defaults to the grace period of each node's role. */
   readonly graceSeconds?: number;

@@ -27,7 +27,7 @@ import { switchField } from './schema/common.ts';
 import { scopesOf } from './scopes.ts';
 
 /** The value of a `start`. */
-interface Upgrade {
+export interface Upgrade {
   readonly order: readonly NodeId[];
   readonly back?: boolean;
 }
