@@ -72,7 +72,8 @@ function labelOf(request: unknown, result: unknown): string {
   const named = [aim, values['mode'], values['node']].filter(
     (word) => typeof word === 'string' && word !== '',
   );
-  const affected = Object.keys(fields(values['after'])).filter((node) => node !== aim);
+  const aimed = new Set(aim.split(' '));
+  const affected = Object.keys(fields(values['after'])).filter((node) => !aimed.has(node));
   return textOfLine([...named, ...affected].join(', '), 80);
 }
 

@@ -23,7 +23,8 @@ import { formatChoice, standardInput } from '../../store/formats/read-history.ts
 import { type CheckRow, exitStatusOfRows } from '../../judge/check-files.ts';
 import { openJudge } from '../../judge/judge.ts';
 import { judgingSmallFilesHere } from '../../judge/small-files.ts';
-import { linesOf } from '../../core/text/sentences.ts';
+import { storyWithoutRepeats } from '../../core/findings/story-repeats.ts';
+import { sentenceLines } from '../../report/text/story-lines.ts';
 import { interleavingLines } from '../../report/text/interleaving-lines.ts';
 import { headlineLines } from '../../core/findings/headline-lines.ts';
 import { summaries } from './summaries.ts';
@@ -237,9 +238,15 @@ function resultLines(rows: readonly CheckRow[]): string[] {
   const [first] = rows;
   if (rows.length === 1 && first !== undefined) {
     const [headline, ...rest] = headlineLines(first.summary, { checks: [], ...first });
+    const story = storyWithoutRepeats(
+      first.findings[0]?.story ?? [],
+      [headline, ...rest].join(' '),
+    );
     return [
       `${verdictLabel(first)}: ${headline}`,
-      ...[...rest, ...(first.findings[0]?.story ?? []).flatMap(linesOf)].map((line) => `  ${line}`),
+      ...[...rest, ...story.flatMap((sentence) => sentenceLines(sentence))].map(
+        (line) => `  ${line}`,
+      ),
       ...interleavingLines(first, terminalColumns()),
       ...findingsOf(first),
     ];

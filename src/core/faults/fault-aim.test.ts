@@ -12,7 +12,13 @@ test('an aim is the fallback that was taken, not the role that was drawn', () =>
   const fallback = { target: 'one', role: 'db', order: ['db'] };
   const drawn = { target: 'all', role: 'api', order: ['api-1'], fallbacks: [fallback] };
   expect(targetLabelOf({ ...drawn, evidence: { target: 'one', role: 'db' } })).toBe('db');
-  expect(targetLabelOf(drawn)).toBe('api:all');
+  expect(targetLabelOf(drawn)).toBe('api-1');
+});
+
+test('a fault of all listed nodes names them, because the list may omit others', () => {
+  expect(targetLabelOf({ target: 'all', order: ['n2'] })).toBe('n2');
+  expect(targetLabelOf({ target: 'all', role: 'db', order: ['db-2', 'db-1'] })).toBe('db-1 db-2');
+  expect(targetLabelOf({ target: 'all', order: 'abcdef'.split('') })).toBe('6 nodes');
 });
 
 test('groups are the sides of a partition only if no other node is isolated', () => {

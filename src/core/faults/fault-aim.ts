@@ -9,21 +9,27 @@ import { evidenceOf } from './evidence.ts';
 import { fields } from '../data/fields.ts';
 
 /**
- * The fault's target as a label: `halves` or `minority`, and with roles `etcd:minority`, `api-1` or
- * `db`. Empty if the value has no target. The evidence takes precedence over the drawn target,
- * because a fault may fall back to another role.
+ * The fault's target as a label: `halves`, `minority` or `n1 n3`, and with roles `etcd:minority`,
+ * `api-1` or `db`. Empty if the value has no target. The evidence takes precedence over the drawn
+ * target, because a fault may fall back to another role.
  */
 export function targetLabelOf(value: unknown): string {
   const drawn = fields(value);
   const { shape, target = shape, role } = fields({ ...drawn, ...evidenceOf(value) });
   const keyword = typeof target === 'string' ? target : '';
-  if (typeof role !== 'string') return keyword;
   const candidates = [drawn, ...listOf(drawn['fallbacks']).map(fields)];
-  const order = candidates.find((each) => each['role'] === role)?.['order'];
+  const aim = candidates.find((each) => (each['role'] ?? null) === (role ?? null));
+  const order = namesIn(aim?.['order']);
+  // `all` means every node of the order, in which a step or a scenario may list only one.
+  if (keyword === 'all' && order.length > 0)
+    return order.length > namedMax ? `${order.length} nodes` : order.toSorted().join(' ');
+  if (typeof role !== 'string') return keyword;
   // The target `one` is the first node of the drawn order, so the label is that node's name.
-  if (keyword === 'one') return namesIn(order)[0] ?? role;
+  if (keyword === 'one') return order[0] ?? role;
   return keyword === '' ? role : `${role}:${keyword}`;
 }
+
+const namedMax = 5;
 
 /**
  * The groups that a partition cuts from each other, if it targets roles or nodes. Undefined for

@@ -8,8 +8,6 @@ const openings = [
   ['no-fault', /^(No fault |It happened before the first)/],
   ['last-fault', /^The last fault of /],
   ['simulator', /^(The simulator had|Meanwhile the simulator)/],
-  ['log-lines', /^Last lines of \S+: /],
-  ['asked-node', /^Client \d+ asked \S+\.$/],
 ] as const;
 
 export type StoryTopic = (typeof openings)[number][0];
@@ -17,6 +15,10 @@ export type StoryTopic = (typeof openings)[number][0];
 export const isAbout = (sentence: string, ...topics: readonly StoryTopic[]): boolean =>
   openings.some(([topic, opening]) => topics.includes(topic) && opening.test(sentence));
 
+/** The node of a sentence that says only which node served the client. */
+export const servingNodeIn = (sentence: string): string | undefined =>
+  /^Client \d+ asked (\S+)\.$/.exec(sentence)?.[1];
+
 /** The simulator's own faults may also follow those of the nemeses, in the same entry. */
-export const hasSimulatorFault = (sentence: string): boolean =>
-  /the simulator (had )?(reset|delayed)/i.test(sentence);
+export const simulatorPartOf = (sentence: string): string | undefined =>
+  /(Meanwhile the|Throughout, the|The) simulator (had )?(reset|delayed).*/.exec(sentence)?.[0];

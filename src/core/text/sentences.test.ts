@@ -14,8 +14,27 @@ test.each([
   expect(headlineAndRest(summary)).toEqual(lines);
 });
 
+test('a headline does not end at the punctuation of a quotation', () => {
+  const start = 'driver.py printed "Client: unsuccessful get, with';
+  const [headline, rest] = headlineAndRest(`${start} ${long}"`);
+  expect(headline).toBe(`${start}${' word'.repeat(18)}…`);
+  expect(rest).toBe(`${'word '.repeat(7)}word"`);
+  expect(headlineAndRest(`${start} key 3": ${long}`)).toEqual([`${start} key 3"`, long]);
+});
+
 test('any text is split into short lines without losing a word', () => {
-  const unit = fc.constantFrom('ab', ' ', '; ', '. A', ': ', ' (', ')', '{"', '😀'.repeat(50));
+  const unit = fc.constantFrom(
+    'ab',
+    ' ',
+    '; ',
+    '. A',
+    ': ',
+    ' (',
+    ')',
+    '{"',
+    ' "',
+    '😀'.repeat(50),
+  );
   const words = (text: string): string => text.replaceAll(/[ ,:;…]/g, '');
   fc.assert(
     fc.property(fc.string({ unit, maxLength: 200, size: 'max' }), (text) => {

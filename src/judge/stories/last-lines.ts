@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { fields } from '../../core/data/fields.ts';
 import { eachEntry, marksIn } from '../../core/history/entry-columns.ts';
 import { isNemesis } from '../../core/history/entry.ts';
-import { lineBreak } from '../../core/text/quoted-lines.ts';
+import { quotation, quotedLengthMax } from '../../core/text/quoted-lines.ts';
 import type { CheckInput } from '../../core/seams/checker.ts';
 import { nsPerMs } from '../../core/time.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
@@ -12,7 +12,6 @@ import { withoutFloods } from '../../core/text/floods.ts';
 import { evidenceOf } from '../../core/faults/evidence.ts';
 
 const linesMax = 5;
-const lineLengthMax = 160;
 /** Logs are stamped at intervals, so the last lines may seem later than the exit. */
 const stampDelayNsMax = 250 * nsPerMs;
 
@@ -48,8 +47,8 @@ export function lastLines({ type, entries }: Finding, { history, logs }: CheckIn
     // Drops lines without any letter, and filler.
     .filter((text, i, all) => /\p{L}/u.test(text) && !isFiller(text, all[i - 1] ?? ''))
     .slice(-linesMax)
-    .map((text) => shortened(text, lineLengthMax));
-  return lines.length === 0 ? [] : [`Last lines of ${node}: ${lines.join(lineBreak)}`];
+    .map((text) => shortened(text, quotedLengthMax));
+  return lines.length === 0 ? [] : [quotation(`Last lines of ${node}:`, lines)];
 }
 
 /**

@@ -7,13 +7,12 @@ import type { CheckInput, NodeLog } from '../../core/seams/checker.ts';
 import { offsetText } from '../../core/text/duration.ts';
 import { compactRecord, type LoggedRecord, logRecordsOf } from '../../core/text/log-records.ts';
 import { rareLines } from '../../core/text/rare-lines.ts';
-import { lineBreak } from '../../core/text/quoted-lines.ts';
+import { quotation, quotedLengthMax } from '../../core/text/quoted-lines.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { faultInWords } from './circumstances.ts';
 import type { Occurrence } from './occurrence.ts';
 
 const quotedMax = 3;
-const lineLengthMax = 160;
 /** Only this many lines before the fault, and after it, are compared. */
 const comparedLinesMax = 20_000;
 
@@ -34,7 +33,7 @@ export function sinceLastFault(
   const name = point === undefined ? faultInWords(fault, nodes) : `a crash ${point}`;
   return [
     `The last fault of ${node} was ${name}, started ${offsetText(fault.fromNs, toNs)}.`,
-    `Since then ${node} logged, rare lines first: ${lines.join(lineBreak)}`,
+    quotation(`Since then ${node} logged, rare lines first:`, lines),
   ];
 }
 
@@ -47,7 +46,7 @@ function rarestLines(logs: readonly NodeLog[], fromNs: number, toNs: number): st
   const records = logs.values().flatMap((log) => logRecordsOf(comparedLines(log, fromNs, toNs)));
   const focus = { fromNs, toNs, causeNs: fromNs, nodes: logs.map(({ node }) => node) };
   return rareLines(records, focus, quotedMax).map((line) =>
-    shortened(compactRecord(line), lineLengthMax),
+    shortened(compactRecord(line), quotedLengthMax),
   );
 }
 

@@ -1,5 +1,6 @@
 /** Selects a brief's log lines: the rare ones, and the last ones of a node that exited. */
 import type { Fault } from '../../core/faults/timeline.ts';
+import { isRepeat } from '../../core/findings/story-repeats.ts';
 import { isNemesis } from '../../core/history/entry.ts';
 import { redactor } from '../../redaction/current.ts';
 import { compactRecord, type LoggedRecord } from '../../core/text/log-records.ts';
@@ -35,17 +36,24 @@ export function logQueryOf(
   };
 }
 
-/** The most telling first. */
+/** The most relevant first. Each occurs once, and none only repeats the finding's `summary`. */
 export function briefLogLines(
   { rare, last }: ScannedLines,
   cluster: ClusterRecord,
+  summary: string,
 ): BriefLogLine[] {
-  return [
+  const lines = [
     ...last.map((record) => lineOf(record, 'just before its exit')),
     ...rare
       .filter((line) => !last.some(({ text }) => text === line.text))
       .map((line) => lineOf(line, frequencyOf(line, cluster))),
-  ].slice(0, briefLinesMax);
+  ];
+  return lines
+    .filter(
+      (line) => line === lines.find(({ node, text }) => node === line.node && text === line.text),
+    )
+    .filter(({ text }) => !isRepeat(text, summary))
+    .slice(0, briefLinesMax);
 }
 
 /** A time between the last start of the symptom's node and the end of the one before it. */

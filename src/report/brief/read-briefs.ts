@@ -7,7 +7,7 @@ import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { redactStored } from '../../redaction/records.ts';
 import { withoutFloods } from '../../core/text/floods.ts';
-import { sentencesOf } from '../../core/text/sentences.ts';
+import { quotesLog } from '../../core/text/quoted-lines.ts';
 import { shortened, visibleLine, visibleText } from '../../core/text/visible-text.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import { type ClusterRecord, readClusterRecord } from './cluster-record.ts';
@@ -22,7 +22,12 @@ import { measuredScenario, originalScenario, suggestedScenario } from './scenari
 import { suspectFaults } from './suspect-faults.ts';
 import { type Symptom, symptomOf } from './symptom.ts';
 import { clusterFolder } from '../../store/clusters.ts';
-import { hasSimulatorFault, isAbout } from '../../core/findings/story-topics.ts';
+import {
+  storyWithoutRepeats,
+  withoutRepeatedMessage,
+  withoutStep,
+} from '../../core/findings/story-repeats.ts';
+import { isAbout, servingNodeIn, simulatorPartOf } from '../../core/findings/story-topics.ts';
 
 interface Run {
   readonly folder: string;
@@ -80,8 +85,8 @@ const bareBrief = (
   notes: readonly string[] = [],
 ): FindingBrief => ({
   finding: verdict.findings.indexOf(finding),
-  symptom: finding.summary.replace(/^in step \S+, /, ''),
-  details: sentencesOf(finding.story ?? []),
+  symptom: withoutStep(finding.summary),
+  details: storyWithoutRepeats(finding.story ?? [], finding.summary),
   events: [],
   notes,
   files: [],
@@ -109,10 +114,12 @@ function briefOf(
   return {
     ...bare,
     details: isOfService ? bare.details : withoutRetold(bare.details),
-    events: courseOfEvents(symptom, suspects, cluster),
+    events: courseOfEvents(symptom, suspects, cluster).map((event) =>
+      Object.assign(event, { text: withoutRepeatedMessage(event.text, finding.summary) }),
+    ),
     notes: courseNotes(finding, symptom, suspects, cluster),
     ...concernedFiles(suspects, symptom.nodes, cluster.faults),
-    logLines: briefLogLines(lines, cluster),
+    logLines: briefLogLines(lines, cluster, finding.summary),
     scenario:
       bare.scenario ??
       originalScenario(run.folder, run.verdict.replay) ??
@@ -122,15 +129,13 @@ function briefOf(
   };
 }
 
-/** A story ends with log lines and faults, which a brief has in more detail. */
-function withoutRetold(story: readonly string[]): string[] {
-  const end = story.findIndex((sentence) =>
-    isAbout(sentence, 'log-lines', 'last-fault', 'faults', 'no-fault'),
-  );
-  return story
-    .filter((sentence, index) => end < 0 || index < end || hasSimulatorFault(sentence))
-    .filter((sentence) => !isAbout(sentence, 'asked-node'));
-}
+/** A brief has a story's log lines, faults and nodes in more detail, but not the simulator's. */
+const withoutRetold = (story: readonly string[]): string[] =>
+  story.flatMap((sentence) => {
+    if (quotesLog(sentence) || servingNodeIn(sentence) !== undefined) return [];
+    const isAboutFaults = isAbout(sentence, 'last-fault', 'faults', 'no-fault');
+    return isAboutFaults ? (simulatorPartOf(sentence) ?? []) : sentence;
+  });
 
 function shown(text: string, field: string): string {
   if (field === 'source' || field === 'command') return shortened(visibleText(text), 8000);

@@ -112,7 +112,11 @@ function ofLogLine({ details }: Finding, cluster: ClusterRecord): Symptom | unde
   if (typeof node !== 'string' || typeof text !== 'string') return undefined;
   const timeNs = timeOfLogLine(cluster, node, file, Number(line));
   if (timeNs === undefined) return undefined;
-  return momentOf(timeNs, [node], `${node} logs: ${compactRecord({ node, timeNs, text })}`);
+  return momentOf(
+    timeNs,
+    [node],
+    `${node} logs the offending line: ${compactRecord({ node, timeNs, text })}`,
+  );
 }
 
 /** Falls back on a stated period, a cited mark, or the end of the finding's step. */

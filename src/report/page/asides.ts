@@ -2,6 +2,7 @@
  * The extra lines below the leading finding at the top of the page: other types of violations,
  * notable log lines, and the options of the run.
  */
+import { withoutStep } from '../../core/findings/story-repeats.ts';
 import type { Report, ReportFinding } from '../model.ts';
 import type { Context } from './context.ts';
 import { el } from './dom.ts';
@@ -21,7 +22,9 @@ function otherKinds({ findings }: Report, leading: ReportFinding): HTMLElement[]
   return findings
     .filter((finding) => finding === findings.find(({ type }) => type === finding.type))
     .filter(({ kind, type }) => kind !== 'note' && type !== leading.type)
-    .filter(({ summary }) => !leading.story.some((sentence) => sentence.includes(summary)))
+    .filter(
+      ({ summary }) => !leading.story.some((sentence) => sentence.includes(withoutStep(summary))),
+    )
     .slice(0, linesMax)
     .map((finding) =>
       el(

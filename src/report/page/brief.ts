@@ -1,4 +1,5 @@
 /** Renders a finding's brief in two columns, which are meant to fit the first screen. */
+import { lineBreak } from '../../core/text/quoted-lines.ts';
 import { type BriefScenario, briefTime, chronological, type FindingBrief } from '../brief/model.ts';
 import type { Report, ReportFinding } from '../model.ts';
 import { commandRow, copyButton } from './copy.ts';
@@ -25,13 +26,12 @@ export function briefPanel(brief: FindingBrief): HTMLElement {
   const logRows = foldedList(logLines, unfoldedMax.logLines, ({ timeNs, node, text, remark }) =>
     row(
       timeNs,
-      'brief-line',
+      text.includes(lineBreak) ? 'brief-line brief-trace' : 'brief-line',
       `${node} `,
       el('span', { class: 'hint' }, `${remark} `),
-      el('code', { tabindex: 0 }, text),
+      el('code', { tabindex: 0 }, text.replaceAll(lineBreak, '\n  ')),
     ),
   );
-  const noLines = hint(['No node logged anything unusual in this period.']);
   return el(
     'div',
     { class: 'brief' },
@@ -46,9 +46,7 @@ export function briefPanel(brief: FindingBrief): HTMLElement {
     el(
       'div',
       {},
-      events.length === 0
-        ? undefined
-        : part('Rare log lines', ...(logLines.length === 0 ? [noLines] : logRows)),
+      logLines.length === 0 ? undefined : part('Rare log lines', ...logRows),
       scenario && scenarioPart(scenario),
     ),
   );

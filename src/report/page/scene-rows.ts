@@ -26,11 +26,11 @@ export interface SceneRow extends TimeRange {
 }
 
 /**
- * Rows for the finding's events and operations, those with a role first. A role labels an operation
- * as the one that saw the failure (`wrong`) or whose effect went wrong (`culprit`). Supporting
- * operations only show where a value came from and may be much older, so they are omitted.
+ * Rows for the finding's operations, those with a role first. A role labels an operation as the one
+ * that saw the failure (`wrong`) or whose effect went wrong (`culprit`). Supporting operations only
+ * show where a value came from and may be much older, so they are omitted.
  */
-export function evidenceRows(context: Context, finding: ReportFinding): SceneRow[] {
+export function callRows(context: Context, finding: ReportFinding): SceneRow[] {
   const { operations } = context;
   const roles = new Map(
     diagramCalls(context, finding).map(({ operation, role }) => [operation, role]),
@@ -60,23 +60,29 @@ export function evidenceRows(context: Context, finding: ReportFinding): SceneRow
       finding.evidence.shape === 'transactions' ? `, T${operations.invokeIndex[index]}` : '';
     return {
       name: `client ${operations.process[index]}${number}`,
-      text: `${text}${node && `, asked ${node}`}${outcomeLabels[outcome]}${part?.label ?? ''}`,
+      text: `${text}${node && ` at ${node}`}${outcomeLabels[outcome]}${part?.label ?? ''}`,
       kind: part?.kind ?? outcome,
       startUs: operations.callUs[index]!,
       endUs: operations.endUs[index]!,
     };
   });
-  const events = (finding.evidence.shape === 'events' ? finding.evidence.events : []).map(
+  return calls.toSorted((a, b) => Number(hasRole(b)) - Number(hasRole(a)));
+}
+
+/** The headline has the message of an exit, so its row does not. */
+export const eventRows = ({ evidence }: ReportFinding): SceneRow[] =>
+  (evidence.shape === 'events' ? evidence.events : []).map(
     ({ node, event, description, timeUs, seen }): SceneRow => ({
       name: node,
-      text: `${event} ${description}${seen ? ` (${seen.source})` : ''}`,
+      text:
+        event === 'node-exited'
+          ? 'exited unexpectedly'
+          : `${event} ${description}${seen ? ` (${seen.source})` : ''}`,
       kind: 'wrong',
       startUs: timeUs,
       endUs: timeUs,
     }),
   );
-  return [...events, ...calls].toSorted((a, b) => Number(hasRole(b)) - Number(hasRole(a)));
-}
 
 const hasRole = ({ kind }: SceneRow): boolean => kind === 'wrong' || kind === 'culprit';
 
@@ -132,8 +138,9 @@ function faultText(fault: ReportFault, hasLeaders: boolean): string {
     const nodes = effects.filter((effect) => effect.text === text).map(({ node }) => node);
     return `${nodes.toSorted().join(' ')}: ${text}`;
   });
-  // For a cut in a run without leaders, an explanation that mentions the leader is dropped.
-  const meanings = faultLegend([fault])
+  // For a cut in a run without leaders, an explanation that mentions the leader is dropped. The
+  // outcome is not explained, because the row has a suffix for it.
+  const meanings = faultLegend([{ ...fault, outcome: 'installed' }])
     .slice(0, 1)
     .filter((meaning) => hasLeaders || cut === undefined || !meaning.includes('leader'));
   // A cut written as groups, `n1 n2 | n3`, needs no explanation.

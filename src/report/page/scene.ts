@@ -9,7 +9,15 @@ import type { Context } from './context.ts';
 import { el } from './dom.ts';
 import { leadersMatter } from './evidence-roles.ts';
 import { countWithNoun, formatTime, observedTimesHint, ticks } from './format.ts';
-import { clueRows, evidenceRows, faultRows, leaderRows, type SceneRow } from './scene-rows.ts';
+import { focusStartUs } from './scene-focus.ts';
+import {
+  callRows,
+  clueRows,
+  eventRows,
+  faultRows,
+  leaderRows,
+  type SceneRow,
+} from './scene-rows.ts';
 
 const evidenceMax = 6;
 const marginUsMin = 50_000;
@@ -17,13 +25,22 @@ const marginUsMin = 50_000;
 /** Returns undefined if the finding has no evidence with times. */
 export function scene(context: Context, finding: ReportFinding): HTMLElement | undefined {
   const { report } = context;
+  const calls = callRows(context, finding);
+  const events = eventRows(finding);
   const clues = clueRows(finding);
-  const all = [...clues, ...evidenceRows(context, finding)];
+  const all = [...clues, ...events, ...calls];
   if (all.length === 0 || report.clock !== 'time') return undefined;
-  const evidence = all
-    .slice(0, clues.length + evidenceMax)
-    .toSorted((a, b) => a.startUs - b.startUs);
-  const range = rangeOf(evidence);
+  const fromUs = focusStartUs({ calls, events, clues });
+  const isRecent = (row: SceneRow) => row.endUs >= fromUs;
+  // An older event is still evidence, so it is drawn at the left edge, with its time.
+  const older = events
+    .filter((row) => !isRecent(row))
+    .map((row) => Object.assign(row, { text: `← at ${formatTime(row.startUs)}: ${row.text}` }));
+  const evidence = [
+    ...clues.filter(isRecent),
+    ...[...events.filter(isRecent), ...calls, ...older].slice(0, evidenceMax),
+  ].toSorted((a, b) => a.startUs - b.startUs);
+  const range = rangeOf(evidence.filter(isRecent));
   const isInRange = (row: SceneRow) => row.startUs <= range.endUs && row.endUs >= range.startUs;
   const leaders = leaderRows(report).filter(isInRange);
   const background = [

@@ -1,8 +1,8 @@
 /** Renders a finding's story: the sentences that explain it, its picture, and the nodes' logs. */
 import { linesOf } from '../../core/text/sentences.ts';
-import { lineBreak } from '../../core/text/quoted-lines.ts';
+import { splitQuotation } from '../../core/text/quoted-lines.ts';
 import type { Report, ReportFinding } from '../model.ts';
-import { isAbout } from '../../core/findings/story-topics.ts';
+import { storyWithoutRepeats } from '../../core/findings/story-repeats.ts';
 import type { Context } from './context.ts';
 import { diskParts } from './disks.ts';
 import { el } from './dom.ts';
@@ -36,8 +36,8 @@ export function story(
   // The picture of a simulated run or of a service's requests says more than its faults and logs.
   const opensWithBrief =
     brief !== undefined && !report.repeatsExactly && !finding.interleaving && !finding.sequence;
-  const sentences = (opensWithBrief ? brief.details : finding.story).map((sentence) =>
-    el('li', {}, ...renderSentence(sentence)),
+  const sentences = (brief?.details ?? storyWithoutRepeats(finding.story, finding.summary)).map(
+    (sentence) => el('li', {}, ...renderSentence(sentence)),
   );
   const pictures = picturesOf(context, finding);
   const meaning = anomalyMeaning(finding.type);
@@ -74,10 +74,10 @@ function picturesOf(context: Context, finding: ReportFinding): (HTMLElement | un
 }
 
 /** Renders a sentence of the story. Log lines that it quotes go into a block below it. */
-function renderSentence(sentence: string): (HTMLElement | string)[] {
-  if (!isAbout(sentence, 'log-lines')) return linesOf(sentence).map((line) => el('div', {}, line));
-  const [opening, lines] = sentence.split(/(?<=:) (.*)/s);
-  return [opening!, el('pre', {}, lines!.replaceAll(lineBreak, '\n'))];
+function renderSentence(sentence: string): HTMLElement[] {
+  const [prose, ...quoted] = splitQuotation(sentence);
+  const lines = linesOf(prose).map((line) => el('div', {}, line));
+  return quoted.length === 0 ? lines : [...lines, el('pre', {}, quoted.join('\n'))];
 }
 
 export function logLines({ logs }: ReportFinding): HTMLElement | undefined {

@@ -11,6 +11,8 @@ import {
   stepsThatRan,
 } from '../../core/findings/sweep-table.ts';
 import { isWarning, type Finding } from '../../core/findings/verdict.ts';
+import { userRules } from '../../core/model/event-rules.ts';
+import { lineBreak } from '../../core/text/quoted-lines.ts';
 import { headlineAndRest } from '../../core/text/sentences.ts';
 import { briefTime, chronological, type BriefEvent, type FindingBrief } from '../brief/model.ts';
 import { withoutLocalPaths } from '../brief/portable.ts';
@@ -36,6 +38,7 @@ import { patternPagePath } from './pattern-results.ts';
 import { promisesMarkdown } from './promise-lines.ts';
 import { searchMarkdown } from './search-lines.ts';
 import { setUpMarkdown } from './set-up-lines.ts';
+import { sentenceMarkdown } from './story-lines.ts';
 import { triesMarkdown } from './sweep-lines.ts';
 
 /** `briefs` must not be empty. `run` and `setUp` must be free of local paths. */
@@ -74,7 +77,7 @@ function findingMarkdown(run: JudgedRun, brief: FindingBrief): string[] {
   const alone = { ...run.verdict, findings: [finding] };
   const quoted = [interleavingLines(alone, Infinity), intentLines(finding), eventLines(finding)];
   return [
-    ...brief.details.map(markdownLine),
+    ...brief.details.flatMap(sentenceMarkdown),
     ...patternNotes(run, finding),
     ...quoted
       .filter(({ length }) => length > 0)
@@ -95,9 +98,10 @@ function patternNotes({ verdict }: JudgedRun, { type, summary }: Finding): strin
     findings.some((each) => each.summary === summary),
   )?.pattern;
   if (pattern === undefined) return [];
+  const noun = pattern === userRules ? 'rule' : 'invariant';
   return [
     markdownLine(
-      `This breaks the invariant "${type}", which ${patternPagePath(pattern)} of dsp-harness explains.`,
+      `This breaks the ${noun} "${type}", which ${patternPagePath(pattern)} of dsp-harness explains.`,
     ),
   ];
 }
@@ -134,7 +138,8 @@ function filesMarkdown({ files, fileNotes, events }: FindingBrief, { disks }: Fi
 function logMarkdown({ logLines }: FindingBrief): string[] {
   if (logLines.length === 0) return [];
   const lines = chronological(logLines).map(
-    ({ timeNs, node, text, remark }) => `${briefTime(timeNs)} ${node} [${remark}] ${text}`,
+    ({ timeNs, node, text, remark }) =>
+      `${briefTime(timeNs)} ${node} [${remark}] ${text.replaceAll(lineBreak, '\n    ')}`,
   );
   return [
     '### Rare log lines',

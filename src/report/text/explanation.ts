@@ -1,4 +1,6 @@
 /** The sentences below a run's headline, the same in every output. */
+import { headlineLines } from '../../core/findings/headline-lines.ts';
+import { storyWithoutRepeats } from '../../core/findings/story-repeats.ts';
 import type { UnknownReason } from '../../core/findings/verdict.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import { stepRemedy } from '../../core/findings/sweep-account.ts';
@@ -20,7 +22,8 @@ export function explanationOf({
   interrupted,
   sweep = [],
 }: VerdictFile): readonly string[] {
-  if (verdict === 'invalid') return findings[0]?.story ?? [];
+  const headline = headlineLines(summary, { checks, findings }).join(' ');
+  if (verdict === 'invalid') return storyWithoutRepeats(findings[0]?.story ?? [], headline);
   // A run of `dsp explore` may be out of budget either for its trials or for its check.
   if (exploration && reason === 'budget')
     return findings.some(({ type }) => type === 'trials-left' || type === 'out-of-time')
@@ -45,7 +48,10 @@ export function explanationOf({
     return ['Next: fix the assertion, and repeat the run.'];
   const aboutCommands = findings.find((each) => each.type in commandAdvice);
   if (reason === 'undecided' && aboutCommands !== undefined)
-    return [...(aboutCommands.story ?? []), `Next: ${commandAdvice[aboutCommands.type]}.`];
+    return [
+      ...storyWithoutRepeats(aboutCommands.story ?? [], headline),
+      `Next: ${commandAdvice[aboutCommands.type]}.`,
+    ];
   const patterns = checks.find(({ checker }) => checker === 'patterns');
   if (reason === 'vacuous' && patterns?.summary === summary)
     return [

@@ -7,7 +7,7 @@ import { headlineLines } from '../../core/findings/headline-lines.ts';
 import { pointCountsText } from '../../core/findings/point-counts.ts';
 import { describeVerdict, severityOf } from '../../core/findings/verdict.ts';
 import { describeClients, describeCluster } from '../../core/model/cluster-size.ts';
-import { linesOf } from '../../core/text/sentences.ts';
+import { lineBreak } from '../../core/text/quoted-lines.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { redactor } from '../../redaction/current.ts';
 import { redactStored } from '../../redaction/records.ts';
@@ -36,6 +36,7 @@ import { patternsMarkdown } from './pattern-lines.ts';
 import { promisesMarkdown } from './promise-lines.ts';
 import { searchMarkdown } from './search-lines.ts';
 import { setUpMarkdown } from './set-up-lines.ts';
+import { sentenceMarkdown } from './story-lines.ts';
 import { sweepMarkdown, triesMarkdown } from './sweep-lines.ts';
 
 const findingsMax = 10;
@@ -74,7 +75,7 @@ function overviewMarkdown(run: JudgedRun, setUp?: TestedSetUp): string {
     ...triesMarkdown(verdict),
     ...searchMarkdown(verdict),
     ...failure(verdict),
-    ...explanationOf(verdict).flatMap(linesOf).map(markdownLine),
+    ...explanationOf(verdict).flatMap(sentenceMarkdown),
     ...(verdict.exploration ? explorationMarkdown(verdict) : loadMarkdown(run)),
     ...ending,
   ]);
@@ -121,7 +122,9 @@ function faultsMarkdown({ sweep = [] }: VerdictFile, plan: JudgedRun['plan']): s
 
 const failure = ({ error, errorHint, interrupted }: VerdictFile): string[] => [
   ...(interrupted ? ['The run was interrupted; the history up to there has been judged.'] : []),
-  ...(error === undefined ? [] : [codeBlock([error, errorHint ?? ''].join('\n').trim())]),
+  ...(error === undefined
+    ? []
+    : [codeBlock([error, ...(errorHint?.split(lineBreak) ?? [])].join('\n').trim())]),
 ];
 
 function findings({ findings: all }: VerdictFile): string[] {

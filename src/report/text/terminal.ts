@@ -7,7 +7,7 @@ import { isEffectNote, labelledEffectNotes, notTested } from '../../core/finding
 import { isLostWrite, sampleFindings } from '../../core/findings/finding-title.ts';
 import { headlineLines } from '../../core/findings/headline-lines.ts';
 import { pointCountsText } from '../../core/findings/point-counts.ts';
-import { hasSimulatorFault, isAbout } from '../../core/findings/story-topics.ts';
+import { isAbout, simulatorPartOf } from '../../core/findings/story-topics.ts';
 import { statusText, tallyOf } from '../../core/findings/sweep-account.ts';
 import { notTriedOf, notTriedText, stepCommand } from '../../core/findings/sweep-table.ts';
 import { unfinishedCheck } from '../../core/findings/unfinished-check.ts';
@@ -21,7 +21,7 @@ import { describeClients, describeCluster } from '../../core/model/cluster-size.
 import { sweepKeepGoing } from '../../core/model/sweep.ts';
 import { withoutFloods } from '../../core/text/floods.ts';
 import { grouped } from '../../core/text/numbers.ts';
-import { linesOf, sentencesOf } from '../../core/text/sentences.ts';
+import { lineBreak } from '../../core/text/quoted-lines.ts';
 import { clusterFolder } from '../../store/clusters.ts';
 import { runFiles } from '../../store/run-folder.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
@@ -39,6 +39,7 @@ import { occurrencesText, withOccurrences } from './occurrences.ts';
 import { patternLines, violatedInvariantLines } from './pattern-lines.ts';
 import { promiseLines } from './promise-lines.ts';
 import { searchFindingRows, searchProblemRows, searchRows } from './search-lines.ts';
+import { sentenceLines } from './story-lines.ts';
 import { sweepLines } from './sweep-lines.ts';
 import { verdictColours } from './verdict-colours.ts';
 import { wrapAtWords } from './wrap.ts';
@@ -90,7 +91,7 @@ export function closingText(
   // The first command to offer: `dsp open` for a violation, and otherwise `dsp check`.
   const first =
     verdict.verdict === 'invalid'
-      ? { look: verdict.recheck.replace(' check ', ' open ') }
+      ? { open: verdict.recheck.replace(' check ', ' open ') }
       : { 're-check': verdict.recheck };
   return [
     ...opening,
@@ -209,7 +210,7 @@ const isAlwaysShown = ({ type }: Pick<Finding, 'type'>): boolean =>
 
 /** Shortens a story to its first two sentences, its last one, and those about faults. */
 export const shortStory = (story: readonly string[]): string[] =>
-  sentencesOf(story).filter(
+  story.filter(
     (sentence, i, { length }) =>
       i < 2 || i === length - 1 || isAbout(sentence, 'faults', 'simulator'),
   );
@@ -233,7 +234,7 @@ function openingLines(
     ...rest,
     ...details.flatMap(indented),
     ...failureLines(verdict, paint),
-    ...sentences.map(withoutFloods).flatMap(linesOf).flatMap(indented),
+    ...sentences.flatMap((sentence) => sentenceLines(sentence)).flatMap(indented),
   ];
   if (verdict.exploration) return [...head, ...explorationLines(verdict, paint, columns)];
   const intent = verdict.verdict === 'invalid' ? intentLines(verdict.findings[0]) : [];
@@ -282,7 +283,7 @@ function warningLines(verdict: VerdictFile, paint: Paint, columns: number): stri
 /** For a run without a nemesis. The simulator may still have injected faults, as the story says. */
 export function noFaultsRow({ plan, verdict }: JudgedRun): Row | undefined {
   if (plan.nemeses.length > 0 || verdict.verdict === 'error') return undefined;
-  const isSimulated = sentencesOf(explanationOf(verdict)).some(hasSimulatorFault);
+  const isSimulated = explanationOf(verdict).some((each) => simulatorPartOf(each) !== undefined);
   const none = isSimulated ? 'none by a nemesis' : 'none were injected';
   return ['faults', verdict.verdict === 'invalid' ? none : `${none}: choose --nemesis`];
 }
@@ -404,7 +405,7 @@ export function failureLines(
     ...(error === undefined || error === summary
       ? []
       : [`${verdict === 'error' ? '' : 'error: '}${error}`]),
-    ...(errorHint === undefined ? [] : [paint('dim', errorHint)]),
+    ...(errorHint?.split(lineBreak) ?? []).map((line) => paint('dim', line)),
     ...checks
       .filter((check) => hasFailed(check) && !summary.includes(check.summary))
       .map((check) => paint('yellow', check.summary)),

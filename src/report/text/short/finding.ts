@@ -1,13 +1,12 @@
 /** The blocks that open a short result: the verdict, and the evidence of its leading finding. */
 import { headlineLines } from '../../../core/findings/headline-lines.ts';
-import { withoutFloods } from '../../../core/text/floods.ts';
-import { sentencesOf } from '../../../core/text/sentences.ts';
 import { diskLines } from '../disk-lines.ts';
 import { explanationOf } from '../explanation.ts';
 import { intentLines } from '../intent-lines.ts';
 import { statementLines } from '../interleaving-lines.ts';
 import { type JudgedRun, verdictWords } from '../judged-run.ts';
 import { violatedInvariantLines } from '../pattern-lines.ts';
+import { sentenceLines } from '../story-lines.ts';
 import { failureLines, plain, shortStory } from '../terminal.ts';
 import { verdictColours } from '../verdict-colours.ts';
 import { trialBlocks } from './exploration.ts';
@@ -66,12 +65,15 @@ export function evidenceBlocks(run: JudgedRun, layout: Layout): Block[] {
 
 function storyBlock(story: readonly string[], layout: Layout): Block {
   const linesOf = (sentences: readonly string[], linesMax: number): Line[] =>
-    sentences.flatMap((sentence) => layout.text(`  ${withoutFloods(sentence)}`, linesMax));
-  const sentences = sentencesOf(story);
+    sentences
+      .flatMap((sentence) => sentenceLines(sentence, (prose) => [prose]))
+      .flatMap((line) =>
+        layout.text(`  ${line}`, linesMax, line.startsWith(' ') ? '      ' : '    '),
+      );
   return [
-    { rank: ranks.essential, lines: linesOf(sentences.slice(0, 1), 3) },
+    { rank: ranks.essential, lines: linesOf(story.slice(0, 1), 3) },
     { rank: ranks.important, lines: linesOf(shortStory(story), 3) },
-    { rank: ranks.spare, lines: linesOf(sentences, 4) },
+    { rank: ranks.spare, lines: linesOf(story, 4) },
   ];
 }
 

@@ -155,7 +155,7 @@ describe('a failure', () => {
                    if the system is designed to allow this, declare promises: { durability: 'kill' }
         sweep      40 of 41 steps passed, 1 failed
         1 of 1 check failed · 3 operations · 2 faults · seed 42
-        look       dsp open results/run
+        open       dsp open results/run
         try again  dsp test --seed 42
         terms      dsp explain NAME
         details    dsp show results/run

@@ -174,7 +174,7 @@ function commandBlocks(run: JudgedRun, more: Fields, layout: Layout): Block[] {
   const [repeat, ...alternatives] = Object.entries(repeatCommands(run));
   return [
     verdict.exploration ? [] : fixedBlock([`  ${totalsOf(verdict)}`], ranks.essential),
-    verdict.verdict === 'invalid' ? essential(['look', onFolder('open')]) : [],
+    verdict.verdict === 'invalid' ? essential(['open', onFolder('open')]) : [],
     verdict.verdict === 'unknown'
       ? layout.command(['re-check', verdict.recheck], ranks.useful)
       : [],
