@@ -24,7 +24,7 @@ export function limitVerdict(verdict: Verdict, torn: boolean, problems: Problems
   if (verdict.verdict === 'invalid' && problems.misleading > 0)
     return {
       verdict: unknown('torn'),
-      note: [...notes, 'what was left out may explain the violation that is left'],
+      note: [...notes, 'the omitted operations may explain the remaining violation'],
     };
   const incomplete = torn || problems.count > 0 ? [unknown('torn')] : [];
   return { verdict: combine([verdict, ...incomplete]), note: notes };

@@ -73,7 +73,7 @@ describe.skipIf(!hasBrowser())('report.html', () => {
       const page = await open({ seed: '2', kind: 'invalid' });
       await page.locator('[data-finding="1"]').focus();
       await page.keyboard.press('Enter');
-      await page.getByText('What nodes traced').waitFor();
+      await page.getByText('Events in the traces').waitFor();
       await page.locator('.scroller').focus();
       await page.keyboard.press('ArrowDown');
       await page.locator('.inspector').waitFor();
@@ -98,7 +98,7 @@ describe.skipIf(!hasBrowser())('report.html', () => {
     test('an operation that no finding names says so', async () => {
       const page = await open({ seed: '2', kind: 'valid' });
       await page.locator('.rows .tr').first().click();
-      await page.getByText('No finding names it.').waitFor();
+      await page.getByText('No finding refers to it.').waitFor();
     });
 
     test('a bar of the drawing selects its operation in the table', async () => {

@@ -84,7 +84,7 @@ function progressAt(timeNs: number, fault: FaultImpact): string {
   const started = `started ${offsetText(fault.fromNs, timeNs)}`;
   const stop = fault.source?.stop?.invoke;
   if (stop === undefined || stop.timeNs > timeNs) return started;
-  const healing = fault.family === 'clock' ? 'the clocks were set right' : 'its healing began';
+  const healing = fault.family === 'clock' ? 'the clocks were reset' : 'its healing began';
   return `${started}; ${healing} ${offsetText(stop.timeNs, timeNs)}`;
 }
 

@@ -39,7 +39,7 @@ export function courseOfEvents(
       ({ node, generation, timeNs }): BriefEvent => ({
         timeNs,
         kind: 'election',
-        text: `${node} is seen to lead, in term ${generation}.`,
+        text: `${node} is seen as the leader of term ${generation}.`,
       }),
     ),
     ...exits

@@ -111,5 +111,5 @@ function modelNotes(suspects: readonly Fault[]): string[] {
   const [, text] = [...modelNames].find(([model]) => models.has(model)) ?? [];
   return text === undefined
     ? []
-    : [`Power losses are emulated, and take only what was not synced; ${text}.`];
+    : [`Power losses are emulated, and discard only unsynced data; ${text}.`];
 }

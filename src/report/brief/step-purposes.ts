@@ -20,7 +20,7 @@ const purposes = new Map([
   ],
   [
     'stale-lease',
-    'a paused leader wakes to reads after another was elected, and then gets old responses',
+    'a paused leader resumes with pending reads after another was elected, and then gets old responses',
   ],
   [
     'late-appends',
@@ -29,11 +29,11 @@ const purposes = new Map([
   ['late-votes', 'a candidate gets the votes of an earlier term in a later one'],
   [
     'voter-restart',
-    'a node votes and restarts, and another candidate of the same term then asks it',
+    'a node votes and restarts, and another candidate of the same term then requests its vote',
   ],
   ['unreachable', 'no peer can connect to the leader, while its own connections work'],
   ['waiting-writes', 'a replaced leader returns while its clients still wait for their writes'],
-  ['early-read', "a new leader is asked for its predecessor's last writes at once"],
+  ['early-read', "a new leader immediately gets reads of its predecessor's last writes"],
   ['rival-proposers', 'a proposer wins without knowing of the one before it'],
   ['missed-elections', 'a paused follower gets the messages of two elections in reverse order'],
   ['outlived-lease', "a leader is paused beyond its clients' leases"],
@@ -47,5 +47,5 @@ const purposes = new Map([
 export function purposeNotes(step = ''): string[] {
   const names = step.split(':', 1)[0]!.split('+');
   const purpose = names.map((name) => purposes.get(name)).find(Boolean);
-  return purpose === undefined ? [] : [`The test aimed at this situation: ${purpose}.`];
+  return purpose === undefined ? [] : [`The test tried to cause this situation: ${purpose}.`];
 }

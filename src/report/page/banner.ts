@@ -133,7 +133,7 @@ export function figures(report: Report): HTMLElement {
 
 function rate({ counts, title }: Report): string {
   return title.seconds !== undefined && title.seconds > 0
-    ? `${formatCount(Math.round(counts.operations / title.seconds))} a second`
+    ? `${formatCount(Math.round(counts.operations / title.seconds))} per second`
     : '';
 }
 

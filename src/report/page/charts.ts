@@ -29,7 +29,7 @@ export function charts(context: Context): HTMLElement {
       new uPlot(throughputChart(context, theme, width(box)), throughputData(report), throughput),
       new uPlot(latencyChart(context, theme, width(box)), latencyData(report), latency),
     ];
-    throughput.prepend(el('figcaption', {}, 'Throughput, operations a second'));
+    throughput.prepend(el('figcaption', {}, 'Throughput, operations per second'));
     latency.prepend(el('figcaption', {}, 'Latency of ok operations'));
   };
   new ResizeObserver(() => {

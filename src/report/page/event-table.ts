@@ -5,7 +5,7 @@ import { formatTime, markTime } from './format.ts';
 
 export function eventTable(events: readonly Mark[], leftOut: number): HTMLElement {
   const hasSources = events.some(({ seen }) => seen !== undefined);
-  const caption = hasSources ? 'What dsp observed' : 'What nodes traced';
+  const caption = hasSources ? 'What dsp observed' : 'Events in the traces';
   const columns = hasSources
     ? ['when', 'node', 'event', '', 'source']
     : ['at', 'node', 'event', ''];

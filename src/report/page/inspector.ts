@@ -78,14 +78,14 @@ function factsOf({ operations, report }: Context, index: number): [string, strin
 function findingButtons(context: Context, index: number): Element {
   const { report, findingsByOperation, store } = context;
   const findingIndexes = findingsByOperation.get(index) ?? [];
-  if (findingIndexes.length === 0) return el('p', { class: 'hint' }, 'No finding names it.');
+  if (findingIndexes.length === 0) return el('p', { class: 'hint' }, 'No finding refers to it.');
   return el(
     'div',
     { class: 'named-by' },
     el(
       'span',
       { class: 'hint' },
-      findingIndexes.length === 1 ? 'Named by this finding:' : 'Named by these findings:',
+      findingIndexes.length === 1 ? 'Evidence of this finding:' : 'Evidence of these findings:',
     ),
     ...findingIndexes.map((i) =>
       el(

@@ -51,7 +51,7 @@ export function sequenceFigure({ lanes, steps, logs }: DrawnSequence): HTMLEleme
       : el(
           'figcaption',
           {},
-          el('span', { class: 'hint' }, 'Logs of that moment'),
+          el('span', { class: 'hint' }, 'Logs at that time'),
           el('ul', {}, ...lines),
         ),
   );
