@@ -127,7 +127,9 @@ function toReportFinding(
     story: sentencesOf(finding.story ?? [])
       .slice(0, sentencesMax)
       .map((sentence) => textOfLine(sentence)),
-    ...(finding.disks && { disks: diskSections(finding.disks, { rowsMax: changesMax }) }),
+    ...(finding.disks && {
+      disks: diskSections(finding.disks, { rowsMax: changesMax, step: finding.step }),
+    }),
     moments: [
       ...storyMoments(finding),
       ...injectedMoments(context.injected, moments.momentsUs.slice(0, operationsMax)),

@@ -28,7 +28,7 @@ export function briefPanel(brief: FindingBrief): HTMLElement {
       timeNs,
       text.includes(lineBreak) ? 'brief-line brief-trace' : 'brief-line',
       `${node} `,
-      el('span', { class: 'hint' }, `${remark} `),
+      el('span', { class: 'hint' }, `[${remark}] `),
       el('code', { tabindex: 0 }, text.replaceAll(lineBreak, '\n  ')),
     ),
   );

@@ -1,14 +1,15 @@
-/** Renders what happened to the disks before a finding. Only the likeliest fault is expanded. */
+/** Renders what happened to the disks before a finding. */
 import { changeColumns, type DiskSection } from '../../core/findings/disk-evidence.ts';
 import type { ReportFinding } from '../model.ts';
 import { el } from './dom.ts';
 import './styles/disks.css';
 
-export const diskParts = ({ disks = [] }: ReportFinding): HTMLElement[] =>
+/** The likeliest fault is expanded, unless the finding's brief already lists its files. */
+export const diskParts = ({ disks = [] }: ReportFinding, isListed: boolean): HTMLElement[] =>
   disks.map(({ heading, rows, notes }, index) =>
     el(
       'details',
-      { class: 'disk-fault', open: index === 0 },
+      { class: 'disk-fault', open: index === 0 && !isListed },
       el('summary', {}, heading),
       rows.length === 0 ? undefined : changeTable(rows),
       ...notes.map((note) => el('p', {}, note)),

@@ -40,7 +40,7 @@ export function scene(context: Context, finding: ReportFinding): HTMLElement | u
     ...clues.filter(isRecent),
     ...[...events.filter(isRecent), ...calls, ...older].slice(0, evidenceMax),
   ].toSorted((a, b) => a.startUs - b.startUs);
-  const range = rangeOf(evidence.filter(isRecent));
+  const range = rangeOf(evidence.filter(isRecent), fromUs);
   const isInRange = (row: SceneRow) => row.startUs <= range.endUs && row.endUs >= range.startUs;
   const leaders = leaderRows(report).filter(isInRange);
   const background = [
@@ -73,10 +73,14 @@ export function scene(context: Context, finding: ReportFinding): HTMLElement | u
   );
 }
 
-/** The time range to draw. The margin is larger before the evidence, where the cause is. */
-function rangeOf(rows: readonly SceneRow[]): TimeRange {
-  const startUs = Math.min(...rows.map((row) => row.startUs));
+/**
+ * The time range to draw. The margin is larger before the evidence, where the cause is. A single
+ * moment, such as an exit, is drawn with all that happened since `fromUs`.
+ */
+function rangeOf(rows: readonly SceneRow[], fromUs: number): TimeRange {
+  const firstUs = Math.min(...rows.map((row) => row.startUs));
   const endUs = Math.max(...rows.map((row) => row.endUs));
+  const startUs = firstUs === endUs ? fromUs : firstUs;
   const marginUs = Math.max(marginUsMin, (endUs - startUs) / 5);
   return { startUs: Math.max(0, startUs - marginUs), endUs: endUs + marginUs / 3 };
 }

@@ -49,7 +49,7 @@ export function story(
     meaning === undefined ? undefined : el('p', { class: 'hint' }, `${finding.type}: ${meaning}.`),
     ...(finding.interleaving === undefined ? [aside, ...pictures] : [...pictures, aside]),
     opensWithBrief ? undefined : panel,
-    ...diskParts(finding),
+    ...diskParts(finding, brief !== undefined && brief.files.length > 0),
     ...trialParts(finding),
     ...intentParts(finding),
   ];

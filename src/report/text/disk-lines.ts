@@ -13,10 +13,10 @@ function sectionsOf(
   rowCount: number,
   folder?: string,
 ): DiskSection[] {
-  const disks = verdict.verdict === 'invalid' ? verdict.findings[0]?.disks : undefined;
+  const { disks, step } = (verdict.verdict === 'invalid' ? verdict.findings[0] : undefined) ?? {};
   return disks === undefined
     ? []
-    : diskSections(disks, { ...present({ folder }), rowsMax: rowCount });
+    : diskSections(disks, { ...present({ folder }), rowsMax: rowCount, step });
 }
 
 /** Only the likeliest fault is shown in full. */

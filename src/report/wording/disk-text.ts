@@ -14,6 +14,8 @@ interface Layout {
   /** The run's folder. Without it, paths are relative to that. */
   readonly folder?: string;
   readonly rowsMax: number;
+  /** The step that the headline has already named. */
+  readonly step?: string | undefined;
 }
 
 /** Empty if there is no more to say than the finding's story does. */
@@ -36,7 +38,11 @@ export function diskSections(evidence: DiskEvidence, layout: Layout): DiskSectio
       ...modelNotes(nodes),
       ...keptNotes(nodes, layout.folder),
     ];
-    return { heading: shown(`${opening}: ${faultText(fault)}.`), rows, notes: notes.map(shown) };
+    return {
+      heading: shown(`${opening}: ${faultText(fault, layout)}.`),
+      rows,
+      notes: notes.map(shown),
+    };
   });
 }
 
@@ -49,7 +55,7 @@ function openingOf({ relation, candidates }: DiskEvidence): string {
     : `One of ${candidates} crashes or disk faults since the data was written or last read`;
 }
 
-function faultText({ fault, point, step, nodes }: DiskFault): string {
+function faultText({ fault, point, step, nodes }: DiskFault, layout: Layout): string {
   const states = byNodes(nodes, ({ state }) => state);
   const stateNames = states.map(([names, state]) =>
     states.length > 1 ? `${state} (${names})` : state,
@@ -58,7 +64,7 @@ function faultText({ fault, point, step, nodes }: DiskFault): string {
     `${fault.replaceAll('-', ' ')} of ${nodes.map(({ node }) => node).join(' ')}`,
     point,
     states.length > 0 && `in state ${stateNames.join(' and ')}`,
-    point === undefined && step !== undefined && `in step ${step}`,
+    point === undefined && step !== undefined && step !== layout.step && `in step ${step}`,
   ]
     .filter(Boolean)
     .join(', ');
