@@ -7,7 +7,7 @@ import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { redactStored } from '../../redaction/records.ts';
 import { withoutFloods } from '../../core/text/floods.ts';
-import { quotesLog } from '../../core/text/quoted-lines.ts';
+import { lineBreak, quotesLog } from '../../core/text/quoted-lines.ts';
 import { shortened, visibleLine, visibleText } from '../../core/text/visible-text.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 import { type ClusterRecord, readClusterRecord } from './cluster-record.ts';
@@ -43,6 +43,7 @@ interface LocatedFinding {
 
 /** Each counts the kinds of all log lines of its cluster. */
 const briefsMax = 8;
+const quotedLinesMax = 12;
 
 export const distinctViolations = ({ findings }: VerdictFile): Finding[] =>
   sampleFindings(
@@ -139,5 +140,6 @@ const withoutRetold = (story: readonly string[]): string[] =>
 
 function shown(text: string, field: string): string {
   if (field === 'source' || field === 'command') return shortened(visibleText(text), 8000);
-  return shortened(visibleLine(withoutLocalPaths(withoutFloods(text))), 500);
+  const lines = withoutLocalPaths(withoutFloods(text)).split(lineBreak, quotedLinesMax);
+  return lines.map((line) => shortened(visibleLine(line), 500)).join(lineBreak);
 }

@@ -9,6 +9,7 @@
 import { present } from '../../core/data/present.ts';
 import { distinctFindings, stepsShowing } from '../../core/findings/distinct-findings.ts';
 import { promiseLabel, promiseOutcome } from '../../core/findings/promise-results.ts';
+import { storyWithoutRepeats } from '../../core/findings/story-repeats.ts';
 import {
   accountOf,
   reasonOf,
@@ -20,6 +21,7 @@ import { withoutFloods } from '../../core/text/floods.ts';
 import { visibleLine } from '../../core/text/visible-text.ts';
 import { resultText } from '../wording/step-text.ts';
 import { triesText } from '../wording/tries-text.ts';
+import { sentenceLines } from './story-lines.ts';
 import { commandsWithShrink, labelledCommand } from './command-labels.ts';
 import { shownExploration } from './exploration.ts';
 import { adviceLines, coverageRows, tableLines, trialLines } from './explore-lines.ts';
@@ -130,7 +132,9 @@ function caseOfCheck(run: JudgedRun, check: CheckResult, gate?: JunitGate): Case
     [
       `${finding.type} (${severityOf(finding)}): ${visibleLine(withOccurrences(withoutFloods(finding.summary), finding))}`,
     ].concat(
-      (finding.story ?? []).map((sentence) => `  ${visibleLine(sentence)}`),
+      storyWithoutRepeats(finding.story ?? [], finding.summary)
+        .flatMap((sentence) => sentenceLines(sentence))
+        .map((line) => `  ${visibleLine(line)}`),
       eventLines(finding).map((line) => `  ${line}`),
       severityOf(finding) === 'note' ? [] : trialLines(finding).concat(adviceLines(finding)),
     ),
