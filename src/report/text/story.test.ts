@@ -49,6 +49,17 @@ test('a run is described line by line: time, client, operation, outcome', () => 
   `);
 });
 
+test('a fault of one listed node is not described as one of all', () => {
+  const loss = { target: 'all', order: ['n2'] };
+  const start: Unplaced = {
+    process: 'nemesis:power-loss',
+    type: 'invoke',
+    f: 'start',
+    value: loss,
+  };
+  expect(storyOf(placed([phase('load'), start]))[0]).toContain('power-loss  start n2  ');
+});
+
 test('a long phase lists its first operations, and counts the rest', () => {
   const reads = Array.from({ length: 100 }, (): Unplaced[] => [
     { process: 0, type: 'invoke', f: 'read', value: null },

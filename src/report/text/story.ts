@@ -1,6 +1,7 @@
 /**
  * Describes a small run line by line: each operation and fault with its time and its outcome.
  */
+import { fields } from '../../core/data/fields.ts';
 import { evidenceOf } from '../../core/faults/evidence.ts';
 import { faultOutcomes } from '../../core/faults/timeline.ts';
 import { type Entry, isClient, isNemesis, phaseProcess } from '../../core/history/entry.ts';
@@ -104,7 +105,12 @@ function resultText({ outcome, input, callNs }: Operation, completion: Entry | u
 }
 
 /** Formats a fault as the values in its input: `start leader-alone blackhole n1 n2 n3`. */
-const faultOf = ({ f, input }: Operation): string => [f, ...wordsIn(input)].join(' ');
+function faultOf({ f, input }: Operation): string {
+  const { target, ...others } = fields(input);
+  // `all` means the nodes that follow it, which may be only one of the cluster.
+  const isListed = target === 'all' && 'order' in others;
+  return [f, ...wordsIn(isListed ? others : input)].join(' ');
+}
 
 function wordsIn(value: unknown): string[] {
   if (value === null || value === undefined) return [];
