@@ -8,8 +8,9 @@ import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import { afterIn, type StepSpan } from '../../core/history/sweep-spans.ts';
 import { present } from '../../core/data/present.ts';
+import { namesIn } from '../../core/faults/fault-aim.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { topologyOf } from '../../core/model/topology.ts';
+import { type Topology, topologyOf } from '../../core/model/topology.ts';
 import type { ActiveFault, NodeExit, Violation } from '../../core/promises/definition.ts';
 import { isCrash, isLoss, isSeparation } from '../../core/promises/losses.ts';
 import { nsPerSecond } from '../../core/time.ts';
@@ -35,7 +36,7 @@ export function violationsIn({ plan, marks, spans, checks }: JudgedHistory): Vio
     // A lost write also shows as a stale read, which must not suggest promising weaker reads.
     const sameFaults = losses.find(({ faults }) => faults?.[0] === finding.faults?.[0]);
     const loss = isLoss(finding) ? finding : finding.kind === 'safety' && sameFaults;
-    const between = faultsBetween(loss || finding, impacts, nodes);
+    const between = faultsBetween(loss || finding, impacts, topologyOf(plan));
     const span = spans.find(({ id }) => id === finding.step);
     return {
       finding,
@@ -69,7 +70,7 @@ function familiesOf(
 function faultsBetween(
   finding: Finding,
   impacts: readonly FaultImpact[],
-  nodes: readonly string[],
+  topology: Topology,
 ): ActiveFault[] {
   const from = Math.min(...finding.entries);
   const to = firstWitnessOf(finding) ?? -1;
@@ -80,9 +81,17 @@ function faultsBetween(
     .map(({ source, touched }) => ({
       family: familyOfFault(source!),
       hitsAll:
-        fields(source!.start.invoke.value)['target'] === 'all' ||
-        nodes.every((node) => touched?.has(node)),
+        targetsWholeRole(source!.start.invoke.value, topology) ||
+        topology.roles.every(({ nodes }) => nodes.every((node) => touched?.has(node))),
     }));
+}
+
+/** The target `all` means all listed nodes, and a step may list only one. */
+export function targetsWholeRole(value: unknown, { roles }: Topology): boolean {
+  const { target, order } = fields(value);
+  const listed = namesIn(order);
+  const hit = roles.filter(({ nodes }) => nodes.some((node) => listed.includes(node)));
+  return target === 'all' && hit.every(({ nodes }) => nodes.every((node) => listed.includes(node)));
 }
 
 /** The marks after which the nodes of a step are known to have served again. */
