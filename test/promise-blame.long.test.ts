@@ -157,7 +157,7 @@ describe('what earns "held"', () => {
   ])('the workload %s does not earn %j', async ([workload, promises, name]) => {
     expect(await sweep('kill:all', { workload, promises })).toMatchObject({
       verdict: 'valid',
-      [name]: `not-tested, the workload ${workload} could miss a violation`,
+      [name]: `not-tested, the ${workload} workload cannot check it`,
     });
   });
 

@@ -41,7 +41,7 @@ test.each([
   ['a read', 95, 150, { type: 'fail', error: 'read-unanswered' }],
 ])('a request without a response is broken: %s', (_, fromMs, toMs, completion) => {
   expect(summaryOf(fromMs, toMs, completion)).toBe(
-    '1 restart broke 1 request; 1 ended with exit code 0 within 50 ms',
+    '1 restart interrupted 1 request; of the processes, 1 ended with exit code 0 within 50 ms',
   );
 });
 
@@ -53,7 +53,7 @@ test.each([
   ['answered with 503', 95, 150, { error: 'HTTP 503' }],
   ['refused', 110, 111, { type: 'fail', error: 'not-connected' }],
 ])('a request is not broken: %s', (_, fromMs, toMs, completion) => {
-  expect(summaryOf(fromMs, toMs, completion)).toMatch(/^1 restart broke no request;/);
+  expect(summaryOf(fromMs, toMs, completion)).toMatch(/^1 restart interrupted no request;/);
 });
 
 test('another fault at the same time is mentioned', () => {

@@ -33,13 +33,18 @@ const simulated = (mode: string) =>
 test('a server that drains ends by itself, breaks no request and loses nothing', async () => {
   const { stdout, verdict } = await simulated('drain');
   expect(verdict, verdict.summary).toMatchObject({ verdict: 'valid' });
-  expect(stdout).toMatch(/\d restarts broke no request; \d ended with exit code 0 within \d+ ms/);
+  expect(stdout).toMatch(
+    /\d restarts interrupted no request; of the processes, \d ended with exit code 0 within \d+ ms/,
+  );
 });
 
 test('a server that drops acknowledged work is invalid, and dsp check counts the same', async () => {
   const { stdout, verdict } = await simulated('drop');
   expect(verdict).toMatchObject({ verdict: 'invalid', kind: 'safety' });
-  const [note] = /\d restarts broke \d+ requests; \d ended with exit code 3/.exec(stdout) ?? [];
+  const [note] =
+    /\d restarts interrupted \d+ requests; of the processes, \d ended with exit code 3/.exec(
+      stdout,
+    ) ?? [];
   expect(note, stdout).toBeDefined();
   expect((await dsp(`check ${join(out, 'latest')}`)).stdout).toContain(note);
 });

@@ -32,6 +32,6 @@ test('runs the named step, which is a case in junit.xml', async () => {
   const { stdout } = await dsp(
     `sweep --only kill:leader --runtime sim --nodes 3 --rate 30 --seed 1 --out ${out}`,
   );
-  expect(stdout).toMatch(/^valid: 2 of 2 steps passed;/);
+  expect(stdout).toMatch(/^valid: 2 of 2 steps passed \(1 without a fault\);/);
   expect(readFileSync(`${out}/latest/junit.xml`, 'utf8')).toContain('name="step kill:leader"');
 });

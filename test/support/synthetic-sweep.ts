@@ -88,7 +88,7 @@ export const wholeSweep = {
     promise('clockSkewMsMax', 'clockSkewMsMax: 500', {
       status: 'not-tested',
       steps: [],
-      why: 'no step with a wrong clock passed',
+      why: 'no clock-skew step was completed',
     }),
   ],
 } satisfies Partial<VerdictFile>;

@@ -89,7 +89,8 @@ function sampledMarks(
   const mark = [...marks.values()].findLast(({ generation }) => generation < candidacy.generation);
   if (mark === undefined) return undefined;
   return {
-    summary: "a status can miss a leader's last commits: map the log line of high-water-mark-moved",
+    summary:
+      "dsp polls `status`, and may miss a leader's last commits; `logs` can report each as the event high-water-mark-moved",
     events: [mark, candidacy],
   };
 }

@@ -5,7 +5,7 @@
  */
 import type { OmissionCause } from '../model/sweep.ts';
 import { grouped } from '../text/numbers.ts';
-import type { StepResult, StepStatus } from './sweep-table.ts';
+import { isCalm, type StepResult, type StepStatus } from './sweep-table.ts';
 
 /** A row that was left out may stand for several steps, or for none. This is one step. */
 export interface CountedStep {
@@ -67,7 +67,7 @@ export function accountOf(rows: readonly StepResult[]): CountedStep[] {
 }
 
 /**
- * `13 of 14 steps passed (1 with a warning), 1 failed, 2 more not tested, 4 skipped`
+ * `13 of 14 steps passed (1 without a fault), 1 failed, 2 more not tested, 4 skipped`
  *
  * The total is that of the steps with a result.
  */
@@ -77,7 +77,11 @@ export function tallyOf(rows: readonly StepResult[]): string {
   const leftOutBy = (cause: OmissionCause) => steps.filter(({ row }) => row.cause === cause).length;
   const [passed, failed] = [countOf('passed'), countOf('failed')];
   const warnings = steps.filter(({ row }) => row.outcome === 'warning').length;
-  const warned = warnings === 0 ? '' : ` (${warnings} with a warning)`;
+  const remarks = [
+    steps.some((step) => isCalm(step) && step.status === 'passed') && '1 without a fault',
+    warnings > 0 && `${warnings} with a warning`,
+  ].filter(Boolean);
+  const remark = remarks.length === 0 ? '' : ` (${remarks.join(', ')})`;
   const total = `${grouped(passed + failed)} ${passed + failed === 1 ? 'step' : 'steps'}`;
   const others = Object.entries({
     'not tested': countOf('not-tested'),
@@ -87,7 +91,7 @@ export function tallyOf(rows: readonly StepResult[]): string {
     .filter(([, count]) => count > 0)
     .map(([label, count], index) => `${grouped(count)} ${index === 0 ? 'more ' : ''}${label}`);
   return [
-    `${grouped(passed)} of ${total} passed${warned}`,
+    `${grouped(passed)} of ${total} passed${remark}`,
     ...(failed > 0 ? [`${grouped(failed)} failed`] : []),
     ...others,
   ].join(', ');

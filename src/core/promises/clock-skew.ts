@@ -18,7 +18,7 @@ export const clockSkewMsMax: PromiseDefinition<number> = {
   assumed: '`60000`',
   needs:
     'a workload that shows a lost write, and a step with a wrong clock, which `dsp doctor` checks that this host allows',
-  untested: 'no step with a wrong clock passed',
+  untested: 'no clock-skew step was completed',
 
   expected: 'a whole number of milliseconds, up to a day',
   accepts: (value) => Number.isInteger(value) && Number(value) >= 0 && Number(value) <= dayMs,

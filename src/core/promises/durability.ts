@@ -31,7 +31,7 @@ export const durability: PromiseDefinition<Durability> = {
   assumed: "`'power-loss'`",
   needs:
     'a workload that shows a lost write, a step with such a crash, and for a power loss, disks that dsp can serve',
-  untested: 'no step with such a crash passed',
+  untested: 'no step with such a crash was completed',
 
   expected: `one of ${durabilities.join(', ')}`,
   words: durabilities,

@@ -18,7 +18,7 @@ export const partitions: PromiseDefinition<PartitionOutcome> = {
   values: "`'keeps-writes'`, `'may-lose-writes'`",
   assumed: "`'keeps-writes'` with several nodes, unless `durability` is `'none'`",
   needs: 'a workload that shows a lost write, and a step that cuts off a node which accepts writes',
-  untested: 'no step that cuts off a writing node passed',
+  untested: 'no step that cuts off a writing node was completed',
 
   expected: `one of ${partitionOutcomes.join(', ')}`,
   words: partitionOutcomes,

@@ -35,7 +35,7 @@ export const reads: PromiseDefinition<Reads> = {
     "`'linearizable'`; `'read-after-write'` in the workload `counter`; `'eventual'` with the stock clients for Redis, NATS, Kafka and SQL",
   needs:
     'the workload `register`, `set` or `counter`, and for `staleMsMax`, a step that outlasts the bound',
-  untested: 'no step that could break it passed',
+  untested: 'no step that could break it was completed',
 
   expected: `${readLevels.join(', ')} or { staleMsMax: 500 }`,
   words: readLevels,

@@ -73,7 +73,7 @@ export const recoveryFindings: FindingGroup = {
       next: 'Create enough stock in `setUp` for the whole run.',
     },
     'broken-requests': {
-      what: 'Counts the requests that graceful restarts broke',
+      what: 'Counts the requests that graceful restarts interrupted',
       effect: 'note',
       next: 'If a deployment should break none, let the server finish its requests after SIGTERM.',
       page: 'docs/reference/faults.md#a-deployment',

@@ -82,7 +82,7 @@ function situationsIn(rows: readonly StepResult[]): Pick<PromiseResult, 'situati
   return situations.length === 0 ? {} : { situations };
 }
 
-const noStepPassed = 'no step that tests it passed';
+const noStepPassed = 'no step that tests it was completed';
 
 /** Drops the promises of a step that no check of the plan's workload takes. */
 export function withJudgedPromises(row: StepResult, plan: Plan): StepResult {
@@ -101,7 +101,7 @@ function whyWorkloadCannot(promise: StatedPromise, plan: Plan): string | undefin
   if (isJudgedIn(plan, promise)) return undefined;
   return plan.checks?.some(({ checker }) => checker === commandChecker)
     ? 'dsp cannot tell whether the commands check it'
-    : `the workload ${plan.workload} could miss a violation`;
+    : `the ${plan.workload} workload cannot check it`;
 }
 
 function whyInDoubt(

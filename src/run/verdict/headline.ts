@@ -54,8 +54,10 @@ export function headlineOf(judged: Judged): string {
     .map(({ summary }) => summary);
   // The sweep's check quotes the reason of another, and adds the step.
   const isQuoted = (reason: string): boolean =>
-    reasons.some((other) =>
-      other.endsWith(` was not tested: ${reason.replace(/ \(cluster \d+\)$/, '')}`),
+    reasons.some(
+      (other) =>
+        /\bstep \S+ (was not tested|ran)\b/.test(other) &&
+        other.endsWith(`: ${reason.replace(/ \(cluster \d+\)$/, '')}`),
     );
   return [...new Set(reasons)]
     .filter((each) => !isQuoted(each))

@@ -40,7 +40,7 @@ test('every output has the same account', async () => {
     summaryMarkdown(run).replaceAll('\\', ''),
   ]) {
     expect(text).toContain(
-      '2 of 2 steps passed, 1 more not tested, 2 skipped, 1 left for a deeper sweep',
+      '2 of 2 steps passed (1 without a fault), 1 more not tested, 2 skipped, 1 left for a deeper sweep',
     );
     expect(text).toMatch(/skipped:? +a, b: .*covered:? +e: .*not tested:? +f: /is);
     expect(text).not.toMatch(/hit nothing|not tried|not reached|not run/i);
@@ -54,7 +54,9 @@ test('every output has the same account', async () => {
 
 test('a failed step fails its JUnit case, unless the gate excuses it', async () => {
   const run = await runOf([{}, { ids: [0, 1, 1] }]);
-  expect(tallyOf(run.verdict.sweep!)).toBe('1 of 2 steps passed, 1 failed, 1 more not tested');
+  expect(tallyOf(run.verdict.sweep!)).toBe(
+    '1 of 2 steps passed (1 without a fault), 1 failed, 1 more not tested',
+  );
   expect(junitXml([run])).toMatch(/"step kill:db".*\n *<failure .*took effect twice/);
   const gate = junitGate({ failOn: ['unknown'], known: [], path: undefined, warnings: [] });
   expect(junitXml([run], gate)).toContain('failures="0" errors="1"');
@@ -101,7 +103,9 @@ test('a merge counts each step once, and needs a named step in only one cluster'
   const missed = await clusterOf(omitting(omitted('depth', 'a', 'b')).with(2, { hit: false }));
   const passed = await clusterOf(omitting(omitted('depth', 'a', 'c')));
   const merged = mergeVerdicts(plan, [missed, passed]);
-  expect(merged.summary).toMatch(/^3 of 3 steps passed, 3 more left for a deeper sweep;/);
+  expect(merged.summary).toMatch(
+    /^3 of 3 steps passed \(1 without a fault\), 3 more left for a deeper sweep;/,
+  );
   expect(merged.findings.map(({ type }) => type)).not.toContain('step-remedy');
   expect(mergeVerdicts(plan, [missed, missed]).verdict).toBe('unknown');
 });

@@ -237,7 +237,7 @@ export const missNotes = (steps: readonly StepResult[]): Finding[] =>
 
 export function whyUndecided(steps: readonly StepResult[]): Gap | undefined {
   const step = steps.find(({ outcome, why }) => outcome === 'undecided' && why !== alreadyBroken);
-  return step && ['undecided', `step ${step.id} was not tested: ${step.why}`];
+  return step && ['undecided', `step ${step.id} ran, but is inconclusive: ${step.why}`];
 }
 
 /**

@@ -146,7 +146,7 @@ export class CommandSubject implements Subject, StepHost {
       await new ScriptFaults(controls).heal();
     });
     const failed = results.filter(({ failure }) => failure !== undefined).length;
-    const runs = `${counted(results.length, 'run')} ended during the step, of which ${failed} failed`;
+    const runs = `the commands ran ${counted(results.length, 'time')}, of which ${failed} failed`;
     controls.observe(`${[...host.requests.usedNodes].toSorted().join(', ')} had clients; ${runs}`);
   }
 

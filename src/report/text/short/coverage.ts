@@ -26,7 +26,9 @@ export function coverageBlocks(verdict: VerdictFile, layout: Layout, rank: numbe
   const notesOf = (...labels: string[]): Row[] => labels.flatMap((each) => notes.get(each) ?? []);
   // The headline of an unknown run already gives the reason of its untested step.
   const isNew = ([, text]: Row): boolean =>
-    !verdict.summary.includes(text.replace(': ', ' was not tested: '));
+    [' was not tested: ', ' ran, but is inconclusive: '].every(
+      (link) => !verdict.summary.includes(text.replace(': ', link)),
+    );
   const untested = stepsWith(verdict, 'not-tested');
   const planned = untested.filter((step) => !isImpossible(step));
   return [

@@ -29,7 +29,7 @@ export const longerLog = electionScenario({
     const outcome = await offerElection(stage, minority, leader);
     if (stranded < strandedWrites.min)
       throw new Unreached(`${first.node} took ${counted(stranded, 'write')} once it was cut off`);
-    return `${first.node} returned with ${counted(stranded, 'unanswered write')}, and ${outcome}`;
+    return `${first.node} was made to rejoin with ${counted(stranded, 'unacknowledged write')}, and ${outcome}`;
   },
 });
 
