@@ -15,6 +15,7 @@ import { traitsOf } from '../core/model/runtime-traits.ts';
 import { describeCluster } from '../core/model/cluster-size.ts';
 import { exitStatus } from '../core/errors.ts';
 import type { Plan } from '../core/model/plan.ts';
+import { commandLoadOf } from '../core/model/command-load.ts';
 import { faultNamesOf, modeTraitsOf } from '../core/model/mode-traits.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { readJudgedRun } from '../report/text/write-gate-files.ts';
@@ -139,7 +140,7 @@ function printResult(
     ...(checkDeterminism && result.verdict.error === undefined && !result.verdict.interrupted
       ? { 'made twice': 'the same history and traces, byte for byte' }
       : {}),
-    ...(verdict === 'invalid'
+    ...(verdict === 'invalid' && commandLoadOf(plan) === undefined
       ? {
           [modeTraitsOf(plan).isExhaustive ? 'make test' : 'shrink']:
             `${shrinkCommand(result.folder)}${binFlagOf(plan)}`,

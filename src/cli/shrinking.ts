@@ -34,6 +34,7 @@ import { writeWithin } from '../campaign/shrink/write-within.ts';
 import { describeCause, faultCausesIn } from '../causes/cause.ts';
 import { exitStatus, usageError } from '../core/errors.ts';
 import type { Finding } from '../core/findings/verdict.ts';
+import { commandLoadOf } from '../core/model/command-load.ts';
 import { modeTraitsOf } from '../core/model/mode-traits.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
 import { sweepKeepGoing } from '../core/model/sweep.ts';
@@ -91,6 +92,11 @@ export async function shrinkRecorded(
   whole: RecordedRun,
   requested: ShrinkingOptions,
 ): Promise<number> {
+  if (commandLoadOf(whole.plan) !== undefined)
+    throw usageError(
+      'a sweep of your own commands cannot be shrunk, because dsp does not choose their requests',
+      "the result's `try step` repeats only the step that failed",
+    );
   const { budgetSeconds = budgetSecondsOf(whole.plan.runtime) } = requested;
   const closingSeconds = Math.min(budgetSeconds * closing.share, closing.secondsMax);
   const deadlineMs = performance.now() + (budgetSeconds - closingSeconds) * 1000;

@@ -1,5 +1,5 @@
 /** `dsp sweep -- COMMAND` on a store without a client. */
-import { existsSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
@@ -57,6 +57,14 @@ describe.runIf(hasNetworks)('a command as the load', () => {
     const { exitCode, all } = await sweep('--option bug=forgets', 'template');
     expect(exitCode, all).toBe(1);
     expect(verdict().findings[0]).toMatchObject({ type: 'check-failed', step: 'kill:all' });
+    expect(readFileSync(join(latest(), 'report.html'), 'utf8')).not.toContain(
+      '--scenario scenario.ts',
+    );
+    expect(all).not.toContain('dsp shrink');
+    expect(await dsp(['shrink', latest(), '--command', 'template'])).toMatchObject({
+      exitCode: 64,
+      all: expect.stringContaining('cannot be shrunk'),
+    });
     const replay = ['replay', latest(), '--out', out];
     expect(await dsp(replay)).toMatchObject({
       exitCode: 64,

@@ -18,6 +18,7 @@ import { type ScannedLines, scanLogs } from './log-scan.ts';
 import { mapStrings } from './map-strings.ts';
 import type { FindingBrief } from './model.ts';
 import { withoutLocalPaths } from './portable.ts';
+import { commandLoadOf } from '../../core/model/command-load.ts';
 import { measuredScenario, originalScenario, suggestedScenario } from './scenario.ts';
 import { suspectFaults } from './suspect-faults.ts';
 import { type Symptom, symptomOf } from './symptom.ts';
@@ -110,8 +111,9 @@ function briefOf(
 ): FindingBrief {
   const bare = bareBrief(run, finding);
   const isOfService = run.verdict.checks.some(({ checker }) => checker === 'actions');
-  // A seed repeats a simulated run exactly, and scenarios are for clusters.
-  const needsScenario = !traitsOf(run.plan.runtime).isVirtual && !isOfService;
+  // A seed repeats a simulated run exactly, and scenarios are for clusters with a client.
+  const needsScenario =
+    !traitsOf(run.plan.runtime).isVirtual && !isOfService && commandLoadOf(run.plan) === undefined;
   return {
     ...bare,
     details: isOfService ? bare.details : withoutRetold(bare.details),

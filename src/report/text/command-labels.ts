@@ -2,6 +2,7 @@
  * Names the commands of a run. A seed does not decide how real processes interleave, so their
  * command is only something to try, until `dsp shrink` has seen it fail.
  */
+import { commandLoadOf } from '../../core/model/command-load.ts';
 import { modeTraitsOf } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
@@ -45,6 +46,7 @@ export function shrinkCommandOf({
   plan,
   verdict: { verdict, recheck },
 }: JudgedRun): string | undefined {
+  if (commandLoadOf(plan) !== undefined) return undefined;
   const shrink = recheck.replace(/^(npx )?dsp check /, '$1dsp shrink ');
   return verdict === 'invalid' && shrink !== recheck ? shrink + binFlagOf(plan) : undefined;
 }
