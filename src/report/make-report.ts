@@ -4,7 +4,7 @@
  */
 import { describeClients, describeCluster } from '../core/model/cluster-size.ts';
 import type { Entry } from '../core/history/entry.ts';
-import type { Plan } from '../core/model/plan.ts';
+import { hasFixedBound, type Plan } from '../core/model/plan.ts';
 import { isFault, type Schedule } from '../core/model/schedule.ts';
 import { topologyOf, serviceNodes } from '../core/model/topology.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
@@ -77,6 +77,7 @@ export function makeReport(run: RunOnDisk): Report {
     counts: verdict.counts,
     ...coverageFields(verdict),
     recoveryBoundSeconds: plan.recoveryBoundSeconds,
+    ...(verdict.sweep && !hasFixedBound(plan) && { isBoundOnlyWarning: true }),
     range,
     phases,
     faults,

@@ -58,6 +58,8 @@ export interface Report {
   readonly trials?: Readonly<Record<'races' | 'failures', TriedCounts>>;
   /** How long the system may take to recover from a fault; absent for a history file. */
   readonly recoveryBoundSeconds?: number;
+  /** A sweep waits longer than that, unless the user has set it. */
+  readonly isBoundOnlyWarning?: true;
   /**
    * The range of the time axes: from just before the first operation or fault to the last entry.
    */

@@ -43,7 +43,7 @@ export const observedGenerationNeverGoesBack = observedInvariant({
       'vote-received': ['generation', 'from'],
     },
     events: [['generation-entered', 'vote-granted', 'leader-elected']],
-    situation: 'a node that shows its generation again',
+    situation: 'a node that reports its generation twice',
     order: 'stream',
     overRestarts: true,
     binding: ['generation-entered', 'vote-granted', 'leader-elected'],

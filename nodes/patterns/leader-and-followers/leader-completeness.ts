@@ -90,7 +90,7 @@ function sampledMarks(
   if (mark === undefined) return undefined;
   return {
     summary:
-      "dsp polls `status`, and may miss a leader's last commits; `logs` can report each as the event high-water-mark-moved",
+      "this check may miss a leader's last commits, because it polls the status; to see each, map the event high-water-mark-moved in the system's `logs`",
     events: [mark, candidacy],
   };
 }

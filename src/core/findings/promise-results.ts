@@ -21,7 +21,7 @@ export interface PromiseResult {
 
 const originRemarks: Partial<Record<PromiseOrigin, string>> = {
   assumed: ' (assumed)',
-  pattern: ' (implied by a pattern)',
+  pattern: ' (implied by `patterns`)',
 };
 
 export const promiseLabel = ({ text, origin }: PromiseResult): string =>

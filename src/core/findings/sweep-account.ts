@@ -77,6 +77,7 @@ export function tallyOf(rows: readonly StepResult[]): string {
   const leftOutBy = (cause: OmissionCause) => steps.filter(({ row }) => row.cause === cause).length;
   const [passed, failed] = [countOf('passed'), countOf('failed')];
   const warnings = steps.filter(({ row }) => row.outcome === 'warning').length;
+  const inconclusive = steps.filter(({ row }) => row.outcome === 'undecided').length;
   const remarks = [
     steps.some((step) => isCalm(step) && step.status === 'passed') && '1 without a fault',
     warnings > 0 && `${warnings} with a warning`,
@@ -84,7 +85,8 @@ export function tallyOf(rows: readonly StepResult[]): string {
   const remark = remarks.length === 0 ? '' : ` (${remarks.join(', ')})`;
   const total = `${grouped(passed + failed)} ${passed + failed === 1 ? 'step' : 'steps'}`;
   const others = Object.entries({
-    'not tested': countOf('not-tested'),
+    inconclusive,
+    'not tested': countOf('not-tested') - inconclusive,
     skipped: leftOutBy('skipped'),
     'left for a deeper sweep': leftOutBy('depth'),
   })

@@ -82,7 +82,7 @@ export function explanationOf({
 
 const commandAdvice: Readonly<Record<string, string>> = {
   'no-progress':
-    "look for refused writes in the nodes' logs; raise --recovery-bound-seconds if they need longer. A singleton_driver_ script must keep running until the fault is healed",
+    "look for refused writes in the nodes' logs; raise --recovery-bound-seconds if they need longer",
   'check-undecided':
     'let checks wait until the nodes agree, and give the requests of all commands a timeout (more in docs/guides/command-load.md)',
 };

@@ -156,7 +156,11 @@ export class CommandJudge {
     const hasProgress = progress.signs.filter(provesProgress).every((sign) => signs.has(sign));
     if (hasEnded || result.failure !== undefined) {
       const ending = result.failure ?? 'ended before the cluster recovered';
-      this.#report('no-progress', result, `${ending}, and cannot run again to show the recovery`);
+      this.#report(
+        'no-progress',
+        result,
+        `${ending}, and cannot run again to show the recovery; let it outlast the fault`,
+      );
     } else if (!hasProgress) {
       const lack = progress.whatLacks(round, signs);
       this.#report('no-progress', result, `passes, but after healing ${lack}`);

@@ -32,7 +32,8 @@ export function recoveriesPanel(report: Report): HTMLElement | undefined {
     el('li', {}, el('strong', {}, 'No recovery was confirmed'), ' after ', stepLink(step)),
   );
   const slowest = measured.slice(0, measuredMax).map(itemOf);
-  const legend = `From healing until clients were served. The line is the bound, ${boundSeconds} s.`;
+  const line = report.isBoundOnlyWarning ? 'the threshold for a warning' : 'the bound';
+  const legend = `From healing until clients were served. The line is ${line}, ${boundSeconds} s.`;
   return panel(
     report.sweep ? 'Slowest recoveries' : 'Recovery',
     ...firstFew('gaps', unconfirmedItems, unconfirmedShownMax),
