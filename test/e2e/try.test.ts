@@ -42,7 +42,7 @@ test.each([
   [
     'few-events',
     'sim',
-    /4 leader-elected.*enough for one-leader.*nothing: one-vote.*vote-granted/s,
+    /4 leader-elected.*enough for one-leader.*no data: one-vote.*vote-granted/s,
   ],
 ])('with %s in the %s runtime, it says which events are missing', async (name, runtime, text) => {
   const { exitCode, stdout, stderr } = await tryWith(name, `--runtime ${runtime}`);
