@@ -46,7 +46,7 @@ async function serveInWorker(): Promise<void> {
 function swallow(socket: Socket): void {
   let left: number | undefined;
   socket.on('error', () => {});
-  socket.on('data', (data) => {
+  socket.on('data', (data: Buffer) => {
     left = (left ?? Number(data.readBigUInt64BE())) - data.length;
     if (left === 0) socket.end('.');
   });

@@ -4,7 +4,7 @@
 // Of the harness's failure: only a command that has come to its end leaves another.
 process.exitCode = 70;
 
-var needed = 24;
+var needed = 26;
 var major = Number(process.versions.node.split('.')[0]);
 
 if (major < needed) {

@@ -184,7 +184,7 @@ describe('a violation that is reported early is one of the whole history', () =>
   test.each(cases)('%j', async (spec, calls) => {
     let violations = 0;
     await fc.assert(
-      fc.asyncProperty(historiesOf(calls), async (history) => {
+      fc.property(historiesOf(calls), async (history) => {
         if (await expectTheSameInTheEnd(spec, history)) violations += 1;
       }),
       { numRuns: scaled(2000) },

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { History } from '../src/core/history/entry.ts';
 import type { Operation } from '../src/core/history/operation.ts';
@@ -89,5 +89,5 @@ test('it counts the same stale reads as the definition, in a store that lags at 
     const { figures } = await judged('fresh-reads', history);
     expect(figures?.['readsStale'] ?? 0).toBe(expected.length);
   };
-  await fc.assert(fc.asyncProperty(tapes, agrees), { numRuns: scaled(2000) });
+  await fc.assert(fc.property(tapes, agrees), { numRuns: scaled(2000) });
 });

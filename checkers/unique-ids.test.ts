@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../test/support/size.ts';
 import { defaultBudget } from '../src/core/seams/checker.ts';
@@ -98,7 +98,7 @@ describe('unique-ids', () => {
 
   test('different ids never fail, and any two that are made one are found', () =>
     fc.assert(
-      fc.asyncProperty(tapes, fc.nat(), fc.nat(), async (tape, a, b) => {
+      fc.property(tapes, fc.nat(), fc.nat(), async (tape, a, b) => {
         const { entries } = historyOfReference(generating(), tape, { threads: 4 });
         const ok = entries.filter(({ type }) => type === 'ok');
         const verdict = await verdictOf('unique-ids', historyOf(entries));

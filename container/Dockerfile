@@ -1,6 +1,6 @@
 # The image of `dsp container`. dsp itself is not in it, but in the project, which is mounted.
 # BASE must be Debian or Ubuntu with Node.js. PACKAGES are further packages for apt.
-ARG BASE=node:24-trixie-slim
+ARG BASE=node:26-trixie-slim
 FROM ${BASE}
 ARG PACKAGES=
 USER root

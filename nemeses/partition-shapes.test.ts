@@ -35,8 +35,8 @@ const casts = fc
 const eachShape = test.each(partitionShapeNames);
 
 describe('partition shapes', () => {
-  eachShape('%s cuts links between different nodes only, each once', (name) => {
-    fc.assert(
+  eachShape('%s cuts links between different nodes only, each once', async (name) => {
+    await fc.assert(
       fc.property(casts, (cast) => {
         const links = partitionShapes[name].links(cast);
         expect(links.every(({ from, to }) => from !== to)).toBe(true);

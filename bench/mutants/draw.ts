@@ -56,7 +56,12 @@ async function mutantsIn(root: string, names: readonly string[]): Promise<Mutant
   const contents = new Map(names.map((name) => [name, readFileSync(join(root, name), 'utf8')]));
   const { mutants } = await new Instrumenter(silent).instrument(
     Array.from(contents, ([name, content]) => ({ name, content, mutate: true })),
-    { plugins: null, ignorers: [], excludedMutations: ['StringLiteral', 'Regex'] },
+    {
+      plugins: null,
+      legacyDecorators: false,
+      ignorers: [],
+      excludedMutations: ['StringLiteral', 'Regex'],
+    },
   );
   const all = mutants.flatMap(({ fileName: file, location, replacement, status }) => {
     const content = contents.get(file)!;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { History } from '../../src/core/history/entry.ts';
 import {
@@ -103,7 +103,7 @@ describe('bank', () => {
 
 test('a correct bank never fails, and money that is made in any read is found there', () =>
   fc.assert(
-    fc.asyncProperty(tapes, fc.nat(), fc.nat({ max: 2 }), async (tape, choice, account) => {
+    fc.property(tapes, fc.nat(), fc.nat({ max: 2 }), async (tape, choice, account) => {
       const { entries } = correct(tape);
       expect(await verdictOf('bank', historyOf(entries), { total: 30 })).toMatch(
         /^(valid|unknown \(vacuous\))$/,

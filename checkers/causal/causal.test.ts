@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../test/support/size.ts';
 import { defaultBudget } from '../../src/core/seams/checker.ts';
@@ -102,7 +102,7 @@ describe('causal', () => {
 
 test('linearizable registers are causal, whatever crashes and stays unknown', () =>
   fc.assert(
-    fc.asyncProperty(tapes, async (tape) => {
+    fc.property(tapes, async (tape) => {
       const history = historyOfReference(registerReference(), tape, { threads: 4 });
       expect(await verdictOf('causal', history)).toMatch(/^(valid|unknown \(vacuous\))$/);
     }),
@@ -137,17 +137,14 @@ function isCausal(world: readonly Happened[]): boolean {
 test('random histories are judged as the definition judges them, in any world that is possible', async () => {
   const counts = { valid: 0, invalid: 0 };
   await fc.assert(
-    fc.asyncProperty(
-      fc.array(fc.nat({ max: 9999 }), { minLength: 12, maxLength: 36 }),
-      async (tape) => {
-        const history = anything(tape, { keys: ['x', 'y'] });
-        const { verdict } = await judged('causal', history);
-        if (verdict.verdict === 'unknown') return;
-        const expected = worldsOf(history).some(isCausal) ? 'valid' : 'invalid';
-        counts[expected]++;
-        expect(verdict.verdict).toBe(expected);
-      },
-    ),
+    fc.property(fc.array(fc.nat({ max: 9999 }), { minLength: 12, maxLength: 36 }), async (tape) => {
+      const history = anything(tape, { keys: ['x', 'y'] });
+      const { verdict } = await judged('causal', history);
+      if (verdict.verdict === 'unknown') return;
+      const expected = worldsOf(history).some(isCausal) ? 'valid' : 'invalid';
+      counts[expected]++;
+      expect(verdict.verdict).toBe(expected);
+    }),
     { numRuns: scaled(4000) },
   );
   expect(Math.min(counts.valid, counts.invalid)).toBeGreaterThan(scaled(300));

@@ -3,7 +3,7 @@
  * moment between its call and its return. A tape of numbers determines the interleaving, crashes
  * and lost responses.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Entry, History, Key } from '../../src/core/history/entry.ts';
 import { type CheckResult, describeVerdict } from '../../src/core/findings/verdict.ts';
 import { defaultBudget } from '../../src/core/seams/checker.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../test/support/size.ts';
 import { phaseProcess, type History } from '../../src/core/history/entry.ts';
@@ -157,7 +157,7 @@ describe('a counter whose reads may be stale', () => {
 
 test('a correct counter never fails, and a last read off by more than all unknowns does', () =>
   fc.assert(
-    fc.asyncProperty(tapes, async (tape) => {
+    fc.property(tapes, async (tape) => {
       const history = correct(tape);
       const hasAdd = history.entries.some(({ type, f }) => type === 'ok' && f !== 'read');
       const { verdict } = await judged('counter', history);

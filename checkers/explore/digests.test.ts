@@ -1,6 +1,6 @@
 /** Large changes get the same findings as small ones, during the run and from the history. */
 import { randomUUID } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Observation, RowChange, Trial } from '../../src/core/model/explore.ts';
 import { scaled } from '../../test/support/size.ts';
@@ -171,7 +171,7 @@ describe('updates', () => {
     expect(raced(opened, taken(2 * size - 1)).keys).toEqual(['violation lost-write users.free']);
   });
 
-  test('any damage gets the findings that it gets among few rows', () => {
+  test('any damage gets the findings that it gets among few rows', async () => {
     const few = ids(6);
     const small = pair((order) =>
       credited(() => order.reduce((sum, a) => sum + amounts[a]!, 0), few),
@@ -186,7 +186,7 @@ describe('updates', () => {
       });
       expect(inLarge).toEqual(inSmall);
     });
-    fc.assert(property, { numRuns: scaled(400) });
+    await fc.assert(property, { numRuns: scaled(400) });
   });
 });
 

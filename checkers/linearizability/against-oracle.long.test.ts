@@ -1,5 +1,5 @@
 /** Every engine agrees with the brute-force oracle: on all small histories, and on random ones. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sampled, scaled } from '../../test/support/size.ts';
 import type { History } from '../../src/core/history/entry.ts';
@@ -146,8 +146,8 @@ const random: readonly [string, Family, TapeOptions][] = [
 ];
 
 describe('random histories', () => {
-  test.each(random)('%s', (_, family, options) => {
-    fc.assert(
+  test.each(random)('%s', async (_, family, options) => {
+    await fc.assert(
       fc.property(tapes(60), fc.boolean(), (tape, reading) => {
         const history = historyFromTape(family, tape, options);
         const right = expected(family, history, reading);

@@ -18,7 +18,7 @@ import { candidateOperationsOf, problemOf } from './problem.ts';
 import { shrinkViolation } from './shrink.ts';
 import { wgl } from './wgl.ts';
 /** Checks every claim of a counterexample with the brute-force oracle. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const rulesOf = (family: Family) => (family === 'kv' ? kvRules : registerRules);
 
@@ -63,7 +63,7 @@ async function violationsOf(family: Family, reading: boolean): Promise<Violation
   const options = { operationsMax: 8, processes: 3, lieEvery: 3, values: 3 };
   const checker = linearizable(family, { failedIsEvidence: reading });
   const violations: Violation[] = [];
-  for (const tape of fc.sample(tapes(60), { numRuns: scaled(1500), seed: 3 })) {
+  for (const tape of await fc.sample(tapes(60), { numRuns: scaled(1500), seed: 3 })) {
     const history = historyFromTape(family, tape, options);
     const result = await check(checker, history);
     if (result.verdict.verdict !== 'invalid') continue;
@@ -254,9 +254,9 @@ test('a supporting operation that is of no use after all is left out again', asy
 const plenty = { stepsMax: 1e6, memoryBytesMax: 2 ** 28, deadlineMs: Number.POSITIVE_INFINITY };
 
 /** Random small histories that are not linearizable. */
-function* violations() {
+async function* violations() {
   const options = { operationsMax: 8, processes: 3, lieEvery: 3, values: 3 };
-  for (const tape of fc.sample(tapes(60), { numRuns: scaled(400), seed: 5 })) {
+  for (const tape of await fc.sample(tapes(60), { numRuns: scaled(400), seed: 5 })) {
     const operations = operationsOf(historyFromTape('cas-register', tape, options));
     const problem = problemOf(
       casRegister(),
@@ -267,9 +267,9 @@ function* violations() {
   }
 }
 
-test('with too few steps to shrink it, the evidence is larger, and still evidence', () => {
+test('with too few steps to shrink it, the evidence is larger, and still evidence', async () => {
   let unfinished = 0;
-  for (const { problem, outcome } of violations()) {
+  for await (const { problem, outcome } of violations()) {
     for (let stepsMax = 0; stepsMax < 6; stepsMax++) {
       const limits = { ...plenty, stepsMax };
       const { needed, smallest } = shrinkViolation(
@@ -286,9 +286,9 @@ test('with too few steps to shrink it, the evidence is larger, and still evidenc
   expect(unfinished).toBeGreaterThan(scaled(10));
 });
 
-test('with too few steps to try all orders, it shows those found, and says that there may be longer ones', () => {
+test('with too few steps to try all orders, it shows those found, and says that there may be longer ones', async () => {
   let fewer = 0;
-  for (const { problem, outcome } of violations()) {
+  for await (const { problem, outcome } of violations()) {
     const evidence = shrinkViolation(
       attemptsOf(wgl, plenty, Infinity),
       problem,

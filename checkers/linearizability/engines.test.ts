@@ -3,7 +3,7 @@
  * that are too long for the oracle. Many more: `DSP_TEST_SIZE=60 npx vitest run
  * checkers/linearizability/engines.test.ts`.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../test/support/size.ts';
 import type { Entry, History } from '../../src/core/history/entry.ts';
@@ -60,9 +60,9 @@ describe.each<[Family, boolean, boolean]>([
   ['multi-register', false, false],
   ['decree', false, false],
 ])('%s (a failure is evidence: %s; unique values: %s)', (family, reading, unique) => {
-  test('random histories', () => {
+  test('random histories', async () => {
     const seen = { right: 0, wrong: 0, undecided: 0, operations: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(tapes(250), shapes, (tape, shape) => {
         const history = historyFromTape(family, tape, { ...shape, unique });
         const model = models[family]() as Model;
@@ -107,7 +107,7 @@ test.each([true, false])(
     const seen: Record<string, number> = {};
     const three = fc.tuple(tapes(200), tapes(200), tapes(200));
     await fc.assert(
-      fc.asyncProperty(three, shapes, fc.boolean(), async (drawn, shape, failedIsEvidence) => {
+      fc.property(three, shapes, fc.boolean(), async (drawn, shape, failedIsEvidence) => {
         const options = { ...shape, lieEvery: 2 * shape.lieEvery, unique };
         const family = unique ? 'register' : 'cas-register';
         const histories = drawn.map((tape) => historyFromTape(family, tape, options));

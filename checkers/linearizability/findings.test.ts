@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { scaled } from '../../test/support/size.ts';
@@ -14,7 +14,7 @@ const hasCause = ({ summary, story = [] }: Finding): boolean =>
 test('a finding has a cause wherever the whole history gives one', async () => {
   const options = { operationsMax: 14, processes: 3, lieEvery: 3, values: 3 };
   const counts = { with: 0, without: 0 };
-  for (const tape of fc.sample(tapes(120), { numRuns: scaled(3000), seed: 1 })) {
+  for (const tape of await fc.sample(tapes(120), { numRuns: scaled(3000), seed: 1 })) {
     const history = historyFromTape('cas-register', tape, options);
     for (const finding of (await check(linearizable('cas-register'), history)).findings) {
       counts[hasCause(finding) ? 'with' : 'without']++;

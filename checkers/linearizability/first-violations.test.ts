@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { History } from '../../src/core/history/entry.ts';
 import { scaled } from '../../test/support/size.ts';
@@ -31,7 +31,7 @@ test('both engines list the same earliest violations when many keys have one', a
   const options = { operationsMax: 10, processes: 3, lieEvery: 3, values: 3 };
   const keys = fc.array(tapes(100), { minLength: 10, maxLength: 10 });
   let withThree = 0;
-  for (const keyTapes of fc.sample(keys, { numRuns: scaled(500), seed: 1 })) {
+  for (const keyTapes of await fc.sample(keys, { numRuns: scaled(500), seed: 1 })) {
     const parts = keyTapes.map((tape) => historyFromTape('cas-register', tape, options));
     const history = sideBySide(parts);
     const expected = await blockedIn(history, 'porcupine');

@@ -2,7 +2,7 @@
  * Histories for property tests: random ones from a tape of numbers that fast-check generates and
  * shrinks, and all small ones.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Entry, type History, phaseProcess } from '../../src/core/history/entry.ts';
 import { type Operation, pair } from '../../src/core/history/operation.ts';
 import { type ObjectResponse, type Asked, type Family, objects } from './objects.fixture.ts';

@@ -93,7 +93,7 @@ test('a violation that is predicted to have no title gets none', async () => {
   const model = models['cas-register']({});
   const checker = linearizable('cas-register', { failedIsEvidence: true });
   let predicted = 0;
-  for (const calls of fc.sample(arbitraryCalls(14, 3), { numRuns: scaled(4000), seed: 1 })) {
+  for (const calls of await fc.sample(arbitraryCalls(14, 3), { numRuns: scaled(4000), seed: 1 })) {
     const history = historyFrom(linesOfCalls(calls));
     const problem = problemOf(model, candidateOperationsOf(model, operationsOf(history), true));
     const outcome = wgl(problem, limits);

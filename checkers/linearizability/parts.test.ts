@@ -1,5 +1,5 @@
 /** Compares each part of the engine with the simplest implementation of the same function. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { configurations } from './configurations.ts';
 import { callEffectsOf } from './effects.ts';
@@ -33,8 +33,8 @@ describe('operation set', () => {
   const size = 200;
   const members = fc.uniqueArray(fc.nat({ max: size - 1 }));
 
-  test('is the same however it came about', () => {
-    fc.assert(
+  test('is the same however it came about', async () => {
+    await fc.assert(
       fc.property(members, members, (kept, passing) => {
         const wanted = new Set(kept);
         const visitors = passing.filter((each) => !wanted.has(each));
@@ -77,9 +77,9 @@ describe('entry list', () => {
     expect(order(list)).toEqual([0, 1, ~0, 2, ~1]);
   });
 
-  test('lifting and unlifting in reverse changes nothing', () => {
+  test('lifting and unlifting in reverse changes nothing', async () => {
     const sizes = fc.integer({ min: 1, max: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, fc.array(fc.nat()), (size, picks) => {
         const events = Array.from({ length: 2 * size }, (_, i) => (i < size ? i : ~(i - size)));
         const list = entryList(Int32Array.from(events), size);
@@ -103,8 +103,8 @@ describe('configurations', () => {
     state: fc.nat({ max: 2 }),
   });
 
-  test('are new unless the same one was met with a part of what is spent', () => {
-    fc.assert(
+  test('are new unless the same one was met with a part of what is spent', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const met = configurations();
         const naive: { place: string; spent: number[] }[] = [];
@@ -128,8 +128,8 @@ describe('configurations', () => {
   });
 });
 
-test('the events of a problem are in the order of their entries, however far apart those are', () => {
-  fc.assert(
+test('the events of a problem are in the order of their entries, however far apart those are', async () => {
+  await fc.assert(
     fc.property(tapes(80), fc.integer({ min: 1, max: 1000 }), (tape, apart) => {
       const options = { operationsMax: 20, processes: 4, lieEvery: 5, values: 4 };
       const history = historyFromTape('cas-register', tape, options);

@@ -3,7 +3,7 @@
  * Many more histories: `DSP_TEST_SIZE=30 npx vitest run
  * checkers/linearizability/porcupine.slow.test.ts`.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { isAvailable } from '../../test/support/needs.ts';
 import { scaled } from '../../test/support/size.ts';
@@ -78,9 +78,9 @@ describe.each<[Family, boolean]>([
     const options = { operationsMax: 30, processes: 4, lieEvery: 15, values: 4 };
     let violations = 0;
     for (let seed = 0; seed * batchSize < numRuns; seed++) {
-      const histories = fc
-        .sample(tapes(200), { numRuns: Math.min(batchSize, numRuns - seed * batchSize), seed })
-        .map((tape) => historyFromTape(family, tape, options));
+      const batch = { numRuns: Math.min(batchSize, numRuns - seed * batchSize), seed };
+      const drawn = await fc.sample(tapes(200), batch);
+      const histories = drawn.map((tape) => historyFromTape(family, tape, options));
       const result = await compare(rival, family, reading, histories);
       expect(result.differences).toEqual([]);
       violations += result.violations;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../test/support/size.ts';
 import type { History } from '../../src/core/history/entry.ts';
@@ -195,7 +195,7 @@ const correct = (tape: readonly number[]): History =>
 
 test.each([{}, alone])('a correct log never fails, %j', (options) =>
   fc.assert(
-    fc.asyncProperty(tapes, async (tape) => {
+    fc.property(tapes, async (tape) => {
       expect(await verdictOf('log', correct(tape), options)).toMatch(
         /^(valid|unknown \(vacuous\))$/,
       );
@@ -206,7 +206,7 @@ test.each([{}, alone])('a correct log never fails, %j', (options) =>
 
 test('a record that is taken out of every poll, though others follow it, is named', () =>
   fc.assert(
-    fc.asyncProperty(tapes, fc.nat(), async (tape, choice) => {
+    fc.property(tapes, fc.nat(), async (tape, choice) => {
       const { entries } = correct(tape);
       const acknowledged = entries.filter(({ f, type }) => f === 'send' && type === 'ok');
       const records = (entries.at(-1)!.value as [number, number][]).slice(1, -1);
@@ -268,7 +268,7 @@ test('small logs are judged as trying all logs judges them', async () => {
     )
     .map(([offsets, values]) => offsets.map((at): [number, number] => [at, values[at]!]));
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.tuple(offset, offset, offset),
       fc.array(records, { minLength: 1, maxLength: 3 }),
       async (sends, polls) => {
@@ -329,7 +329,7 @@ interface Consumed {
 test('consumers alone are judged as following each through every log judges them', async () => {
   const counts = { valid: 0, invalid: 0 };
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.subarray([0, 1, 2], { minLength: 1 }),
       consumers,
       async (acknowledged, polls) => {

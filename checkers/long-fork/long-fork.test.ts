@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Entry, History } from '../../src/core/history/entry.ts';
 import {
@@ -77,7 +77,7 @@ const snapshots = (): Reference => {
 
 test('snapshots at one moment never fork, whatever crashes and stays unknown', () =>
   fc.assert(
-    fc.asyncProperty(tapes, async (tape) => {
+    fc.property(tapes, async (tape) => {
       const history = historyOfReference(snapshots(), tape, { threads: 4 });
       expect(await verdictOf('long-fork', history)).toMatch(/^(valid|unknown \(vacuous\))$/);
     }),
@@ -100,7 +100,7 @@ test('random reads are judged as trying all orders of the writes judges them, wh
   const end = fc.constantFrom<Entry['type']>('ok', 'ok', 'ok', 'info', 'fail');
   const endsOf = fc.tuple(end, end, end, end);
   await fc.assert(
-    fc.asyncProperty(readsOf, endsOf, async (reads, ends) => {
+    fc.property(readsOf, endsOf, async (reads, ends) => {
       const entries: Entry[] = [];
       const did = (f: string, value: unknown, end: Entry['type'] = 'ok') => {
         for (const type of ['invoke', end] as const)

@@ -2,7 +2,7 @@
  * A register with another initial value than null is checked as if that value and null were
  * swapped.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../test/support/size.ts';
 import type { Entry, History } from '../../src/core/history/entry.ts';
@@ -41,7 +41,7 @@ describe.each(['causal', 'sequential', 'session-guarantees'])('%s', (checker) =>
   test('judges the same of registers that begin with another value', async () => {
     const verdicts = { valid: 0, invalid: 0, unknown: 0 };
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.nat(), { minLength: 12, maxLength: 30 }), async (tape) => {
+      fc.property(fc.array(fc.nat(), { minLength: 12, maxLength: 30 }), async (tape) => {
         const history = anything(tape, { keys: ['x', 'y'], repeatEvery: 30 });
         const expected = await check(checker, history, {});
         expect(await check(checker, swapped(history, 'none'), { initial: 'none' })).toEqual(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { signatureOf } from '../../src/core/findings/finding-title.ts';
 import { pair } from '../../src/core/history/operation.ts';
@@ -129,7 +129,7 @@ test('small random histories are never called wrong where an order explains them
   const seen = { valid: 0, unknown: 0, invalid: 0 };
   const tapes = fc.array(fc.nat({ max: 2 ** 20 }), { minLength: 10, maxLength: 40 });
   await fc.assert(
-    fc.asyncProperty(tapes, async (tape) => {
+    fc.property(tapes, async (tape) => {
       const entries = randomHistory(tape);
       const { verdict } = await judged(entries);
       const placed = entries.map((entry, index) =>

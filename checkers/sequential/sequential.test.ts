@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../test/support/size.ts';
 import { defaultBudget } from '../../src/core/seams/checker.ts';
@@ -60,7 +60,7 @@ describe('sequential', () => {
 
 test('linearizable registers are sequential, whatever crashes and stays unknown', () =>
   fc.assert(
-    fc.asyncProperty(tapes, async (tape) => {
+    fc.property(tapes, async (tape) => {
       const history = historyOfReference(registerReference(), tape, { threads: 4 });
       expect(await verdictOf('sequential', history)).toMatch(/^(valid|unknown \(vacuous\))$/);
     }),
@@ -87,25 +87,22 @@ function isSequential(world: readonly Happened[]): boolean {
 test('random histories are judged as trying all orders judges them, in any world that is possible', async () => {
   const counts = { valid: 0, invalid: 0 };
   await fc.assert(
-    fc.asyncProperty(
-      fc.array(fc.nat({ max: 9999 }), { minLength: 12, maxLength: 27 }),
-      async (tape) => {
-        const history = anything(tape, { keys: ['x', 'y'] });
-        const { verdict } = await judged('sequential', history);
-        if (verdict.verdict === 'unknown') return;
-        const expected = worldsOf(history).some(isSequential) ? 'valid' : 'invalid';
-        counts[expected]++;
-        expect(verdict.verdict).toBe(expected);
-      },
-    ),
+    fc.property(fc.array(fc.nat({ max: 9999 }), { minLength: 12, maxLength: 27 }), async (tape) => {
+      const history = anything(tape, { keys: ['x', 'y'] });
+      const { verdict } = await judged('sequential', history);
+      if (verdict.verdict === 'unknown') return;
+      const expected = worldsOf(history).some(isSequential) ? 'valid' : 'invalid';
+      counts[expected]++;
+      expect(verdict.verdict).toBe(expected);
+    }),
     { numRuns: scaled(4000) },
   );
   expect(Math.min(counts.valid, counts.invalid)).toBeGreaterThan(scaled(300));
 });
 
-test('the search alone decides the same as trying all orders, without what saturation tells', () => {
+test('the search alone decides the same as trying all orders, without what saturation tells', async () => {
   const counts = { found: 0, none: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.nat({ max: 9999 }), { minLength: 12, maxLength: 27 }), (tape) => {
       const history = anything(tape, { keys: ['x', 'y'] });
       const { steps, findings } = registersOf(operationsOf(history), null);
@@ -136,7 +133,7 @@ test.each(['causal', 'sequential'])(
   '%s: where values come twice, what is found is not sequential either',
   (checker) =>
     fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.nat({ max: 9999 }), { minLength: 12, maxLength: 27 }),
         async (tape) => {
           const history = anything(tape, { keys: ['x', 'y'], repeatEvery: 3 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../test/support/size.ts';
 import type { Entry, History } from '../../src/core/history/entry.ts';
@@ -91,7 +91,7 @@ describe('session-guarantees', () => {
 
 test('a linearizable register keeps all guarantees, whatever crashes and stays unknown', () =>
   fc.assert(
-    fc.asyncProperty(tapes, async (tape) => {
+    fc.property(tapes, async (tape) => {
       const history = historyOfReference(registerReference(), tape, { threads: 4 });
       expect(await verdictOf(checker, history)).toMatch(/^(valid|unknown \(vacuous\))$/);
     }),
@@ -135,7 +135,7 @@ function sessionsFrom(tape: readonly number[], lagging: boolean): History {
 
 test('sessions that lag behind, each at its own position, keep all guarantees', () =>
   fc.assert(
-    fc.asyncProperty(tapes, async (tape) => {
+    fc.property(tapes, async (tape) => {
       expect(await verdictOf(checker, sessionsFrom(tape, true))).toMatch(/^(valid|unknown)/);
     }),
     { numRuns: 500 },
@@ -191,7 +191,7 @@ test.each<[string, (tape: readonly number[]) => History]>([
 ])('random %s are judged as trying all orders of versions judges them', async (_, historyFrom) => {
   const counts = { valid: 0, invalid: 0 };
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.nat({ max: 9999 }), { minLength: 9, maxLength: 30 }),
       fc.subarray([...guarantees], { minLength: 1 }),
       async (tape, promised) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../test/support/size.ts';
 import {
@@ -141,7 +141,7 @@ test.each([
   ['set-full', strict],
 ])('%s %j: a correct set never fails, whatever crashes and stays unknown', (checker, options) =>
   fc.assert(
-    fc.asyncProperty(tapes, async (tape) => {
+    fc.property(tapes, async (tape) => {
       expect(await verdictOf(checker, correct(tape), options)).toMatch(
         /^(valid|unknown \(vacuous\))$/,
       );
@@ -154,7 +154,7 @@ test.each(['set', 'set-full'])(
   '%s: an acknowledged element taken out of the last read is named',
   (checker) =>
     fc.assert(
-      fc.asyncProperty(tapes, fc.nat(), async (tape, choice) => {
+      fc.property(tapes, fc.nat(), async (tape, choice) => {
         const { entries } = correct(tape);
         const acknowledged = entries.filter(({ f, type }) => f === 'add' && type === 'ok');
         if (acknowledged.length === 0) return;

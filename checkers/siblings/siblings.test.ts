@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { pair } from '../../src/core/history/operation.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
@@ -118,7 +118,7 @@ test('small random histories are judged as brute force judges them', async () =>
   const seen = { valid: 0, invalid: 0 };
   const tapes = fc.array(fc.nat({ max: 2 ** 20 }), { minLength: 6, maxLength: 24 });
   await fc.assert(
-    fc.asyncProperty(tapes, async (tape) => {
+    fc.property(tapes, async (tape) => {
       const entries = randomHistory(tape);
       const { verdict } = await checkHistory(siblings, entries);
       const placed = entries.map((entry, index) =>

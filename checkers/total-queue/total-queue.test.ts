@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../test/support/size.ts';
 import type { History } from '../../src/core/history/entry.ts';
@@ -122,7 +122,7 @@ describe('total-queue', () => {
 
 test.each([{}, once])('a correct queue never fails, %j', (options) =>
   fc.assert(
-    fc.asyncProperty(tapes, async (tape) => {
+    fc.property(tapes, async (tape) => {
       const verdict = await verdictOf('total-queue', correct(tape), options);
       expect(verdict).toMatch(/^(valid|unknown \(vacuous\))$/);
     }),
@@ -132,7 +132,7 @@ test.each([{}, once])('a correct queue never fails, %j', (options) =>
 
 test('more elements taken from the last drain than unknown dequeues could have are found', () =>
   fc.assert(
-    fc.asyncProperty(tapes, async (tape) => {
+    fc.property(tapes, async (tape) => {
       const { entries } = correct(tape);
       const drain = entries.at(-1)!;
       const acknowledged = new Set(

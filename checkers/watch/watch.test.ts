@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../test/support/size.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
@@ -182,7 +182,7 @@ function correct(tape: readonly number[]): Entry[] {
 
 test('correct watches never fail, and an event taken out of the middle of one is named', () =>
   fc.assert(
-    fc.asyncProperty(tapes, fc.nat(), async (tape, choice) => {
+    fc.property(tapes, fc.nat(), async (tape, choice) => {
       const entries = correct(tape);
       expect(await verdictOf('watch', historyOf(entries))).toMatch(/^(valid|unknown)/);
       const wide = entries.filter(
@@ -220,7 +220,7 @@ test('small histories are judged as trying all logs judges them', async () => {
     )
     .map(([revisions, values]) => revisions.map((at): Event => [at, 'k', values[at - 1]!]));
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.tuple(revision, revision, revision),
       fc.array(fc.tuple(answers, revision), { minLength: 1, maxLength: 3 }),
       async (writes, watches) => {

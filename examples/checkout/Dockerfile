@@ -1,4 +1,4 @@
-FROM node:24-slim
+FROM node:26-slim
 WORKDIR /app
 RUN npm install express@5 pg@8
 COPY server.mjs .

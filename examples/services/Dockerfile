@@ -1,5 +1,5 @@
 # One image for all services. A Compose file chooses its service with `working_dir`.
-FROM node:24-slim
+FROM node:26-slim
 WORKDIR /app
 COPY package.json .
 RUN npm pkg delete devDependencies && npm install

@@ -36,7 +36,7 @@ async function fakeEtcd(reply: Reply, greeting = responds(header)) {
   const requests: { path: unknown; token: unknown; hex: string }[] = [];
   const sockets: Socket[] = [];
   const server = createServer().on('connection', (socket: Socket) => sockets.push(socket));
-  server.on('stream', (stream, { ':path': path, token }) => {
+  server.on('stream', (stream: ServerHttp2Stream, { ':path': path, token }) => {
     stream.on('error', () => {});
     void buffer(stream.iterator({ destroyOnReturn: false })).then((body) => {
       if (path === '/etcdserverpb.Cluster/MemberList') return greeting(stream, sockets.at(-1)!);

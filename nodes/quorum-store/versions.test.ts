@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { NodeId } from '../../src/core/model/ids.ts';
 import { versionVectors } from '../patterns/version-vector/version-vector.ts';
@@ -35,8 +35,8 @@ describe.each([
 
   test('merge to the same in any order, and any number of times', () =>
     fc.assert(
-      fc.property(writes, writes, writes, (...all) => {
-        const [a, b, c] = all.map((each) => stateOf(versions, each));
+      fc.property(writes, writes, writes, (first, second, third) => {
+        const [a, b, c] = [first, second, third].map((each) => stateOf(versions, each));
         same(merge(a, b), merge(b, a));
         same(merge(merge(a, b), c), merge(a, merge(b, c)));
         same(merge(merge(a, b), b), merge(a, b));
@@ -45,8 +45,8 @@ describe.each([
 
   test('a merged state covers both, and a state covers another only if merging adds nothing', () =>
     fc.assert(
-      fc.property(writes, writes, (...all) => {
-        const [a, b] = all.map((each) => stateOf(versions, each));
+      fc.property(writes, writes, (first, second) => {
+        const [a, b] = [first, second].map((each) => stateOf(versions, each));
         expect(versions.covers(merge(a, b), a) && versions.covers(merge(a, b), b)).toBe(true);
         if (versions.covers(a, b)) same(merge(a, b), a);
       }),

@@ -23,7 +23,7 @@ const excluded = new Set([
   'pnpapi',
   // npm installs these for testcontainers, because they load files and addons from their folders.
   'dockerode',
-  'ssh-remote-port-forward',
+  'ssh2',
 ]);
 
 const isInLibrary = (file: string): boolean => file.includes('/node_modules/');

@@ -76,7 +76,7 @@ describe('shards', () => {
   );
 });
 
-property.prop([sizes.cells, sizes.seeds, fc.infiniteStream(fc.boolean())])(
+property.prop([sizes.cells, sizes.seeds, fc.iterator(fc.boolean(), { minLength: Infinity })])(
   'a campaign that is gone on with makes what has no row, and each run once in all',
   (cells, seeds, coins) => {
     const campaign = campaignOf({ cells, seeds });

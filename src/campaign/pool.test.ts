@@ -28,7 +28,7 @@ function pool(workers: number, given: Partial<PoolOptions> = {}) {
   return { options, open, seen };
 }
 
-const moment = (): Promise<void> => new Promise(setImmediate);
+const moment = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 describe('a pool', () => {
   property.prop([fc.nat({ max: 50 }), fc.integer({ min: 1, max: 8 })])(

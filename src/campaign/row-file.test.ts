@@ -20,7 +20,7 @@ beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'dsp-rows-'));
   path = join(folder, 'rows.jsonl');
 });
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const campaign = campaignOf({ seeds: 300 });
 const rowsIn = () => [...readRows(folder, campaign)];

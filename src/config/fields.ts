@@ -36,7 +36,7 @@ export const fields: Readonly<Record<ConfigKey, Field>> = {
   bug: { kind: 'list', expects: 'a list of planted bugs', example: 'quorum/half-is-enough' },
   toxiproxy: { kind: 'text', expects: 'auto, embedded or a path', example: 'auto' },
   network: { kind: 'text', expects: 'auto, own or host', example: 'host' },
-  image: { kind: 'pairs', expects: 'NAME=IMAGE', example: 'base=node:24-slim' },
+  image: { kind: 'pairs', expects: 'NAME=IMAGE', example: 'base=node:26-slim' },
   option: { kind: 'pairs', expects: 'KEY=VALUE', example: 'keys=5' },
   repeat: { kind: 'number', expects: 'a whole number', example: '10' },
   untilFail: { kind: 'switch', expects: 'true or false', example: 'true' },

@@ -10,14 +10,14 @@
 const settings = [
   { flag: 'invocation-count-for-maglev', usual: 400, short: 10_000 },
   { flag: 'invocation-count-for-maglev-osr', usual: 100, short: 4000 },
-  { flag: 'invocation-count-for-turbofan', usual: 10_000, short: 200_000 },
+  { flag: 'invocation-count-for-turbofan', usual: 16_000, short: 200_000 },
   { flag: 'invocation-count-for-osr', usual: 800, short: 80_000 },
   // Reusing a small young generation is cheaper than the page faults of a growing one.
   { flag: 'semi-space-growth-factor', usual: 2, short: 1 },
 ] as const;
 
-/** The V8 of Node 24. Others may have different flags and defaults, and are left alone. */
-const knownVersion = '13.6.';
+/** The V8 of Node 26. Others may have different flags and defaults, and are left alone. */
+const knownVersion = '14.6.';
 /** A process that has used this much CPU time is not short, and profits from the defaults. */
 const shortMicrosecondsMax = 1_000_000;
 

@@ -17,7 +17,7 @@ const write = (plan: object) => writeFileSync(join(folder, 'plan.json'), JSON.st
 
 describe('the plan of a recorded run', () => {
   test('is read as it was written', () => {
-    const plan: Plan = { ...readPlan(sample), images: { base: 'node:24-slim' } };
+    const plan: Plan = { ...readPlan(sample), images: { base: 'node:26-slim' } };
     expect(readPlan(createRunFolder(folder, plan, new Date(0)))).toEqual(plan);
   });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaled } from '../../test/support/size.ts';
 import type { SweepMarks } from '../core/model/sweep.ts';
@@ -74,7 +74,7 @@ test('a single job runs all steps in their order', async () => {
 
 test('however jobs join and take turns, each step runs once, and each job accounts for it', () =>
   fc.assert(
-    fc.asyncProperty(fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 1 }), async (turns) => {
+    fc.property(fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 1 }), async (turns) => {
       const jobs = await sweep(turns);
       const owned = jobs.flatMap(({ done, ceded }) => done.filter((id) => !ceded.includes(id)));
       expect(owned.toSorted()).toEqual(ids.toSorted());

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Variables } from '../core/host/confinement.ts';
 import { databaseAddresses } from './database-addresses.ts';
@@ -64,9 +64,9 @@ test('other variables supply a missing port or host', () => {
   expect(found('X=postgres:///shop', { PGHOST: 'db' })).toBe('db:5432');
 });
 
-test('any mix of separators gives well-formed addresses', () => {
+test('any mix of separators gives well-formed addresses', async () => {
   const part = fc.constantFrom('postgres://', 'host=', 'tcp(', '%2F', ...'@:/?,;[]) a1'.split(''));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(part, { maxLength: 20 }), (parts) => {
       for (const { address } of databaseAddresses('DB_HOST', parts.join('')))
         expect(formatOutside(address)).toMatch(/^\/|^[^@\s]+:\d+$/);

@@ -308,7 +308,7 @@ describe('help', () => {
   );
 
   test('--version says which dsp and which Node', async () => {
-    expect((await dsp(['--version'])).stdout).toMatch(/^dsp-harness\/\d+\.\d+\.\d+ .* node-v24/);
+    expect((await dsp(['--version'])).stdout).toMatch(/^dsp-harness\/\d+\.\d+\.\d+ .* node-v26/);
   });
 });
 

@@ -87,7 +87,7 @@ beforeAll(async () => {
   const files = {
     'dsp.config.ts': config,
     'app.cjs': service,
-    Dockerfile: 'FROM node:24\nWORKDIR /app\nCOPY . .\nCMD ["node", "app.cjs"]\n',
+    Dockerfile: 'FROM node:26\nWORKDIR /app\nCOPY . .\nCMD ["node", "app.cjs"]\n',
     'init.sh': `create="CREATE TABLE $TABLE (ids text)"
       if [ -n "$POSTGRES_DB" ]; then psql -c "$create"; else mysql -uroot app -e "$create"; fi`,
     'conf/postgresql.conf':

@@ -42,10 +42,10 @@ function start(runtime: string, network: 'own' | 'host', ports: Ports): Promise<
     ...ids,
     command: ['node', '--input-type=module', '--eval', source],
     environment: ({ id, listenHost }: ServerNode) => ({ NODE: id, HOST: listenHost }),
-    image: 'node:24-slim',
+    image: 'node:26-slim',
     ports,
   });
-  const images = { ...imagesForTests, echo: imagesForTests['base'] ?? 'node:24-slim' };
+  const images = { ...imagesForTests, echo: imagesForTests['base'] ?? 'node:26-slim' };
   const spec = clusterSpec({ system, nodes, images, runFolder: mkdtempSync(join(root, 'run-')) });
   const plan = { toxiproxy: 'auto', network };
   const chosen = runtime === 'docker' ? dockerRuntime(plan) : processRuntime(plan);

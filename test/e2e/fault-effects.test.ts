@@ -52,8 +52,8 @@ describe.each([
   function start() {
     const source = readFileSync('test/fixtures/programs/id-server.mjs', 'utf8');
     const command = ['node', '--input-type=module', '--eval', source];
-    const system = systemFrom('a test', 'ids', { ...ids, command, image: 'node:24-slim' });
-    const images = { ...imagesForTests, ids: imagesForTests['base'] ?? 'node:24-slim' };
+    const system = systemFrom('a test', 'ids', { ...ids, command, image: 'node:26-slim' });
+    const images = { ...imagesForTests, ids: imagesForTests['base'] ?? 'node:26-slim' };
     const spec = clusterSpec({ system, nodes, images, runFolder: mkdtempSync(join(root, 'run-')) });
     const plan = { toxiproxy: 'auto', network };
     return (name === 'docker' ? dockerRuntime(plan) : processRuntime(plan)).start(spec, never);

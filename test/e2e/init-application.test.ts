@@ -29,7 +29,7 @@ async function initialised(
   const scripts = { 'db:migrate': 'node server.mjs migrate', 'test:api': 'node api.test.js' };
   if (apiTest !== undefined) project.write('api.test.js', apiTest);
   project.write('package.json', JSON.stringify({ name: 'notes', type: 'module', scripts }));
-  project.write('Dockerfile', 'FROM node:24\nWORKDIR /app\nCOPY . .\nCMD ["node", "server.mjs"]\n');
+  project.write('Dockerfile', 'FROM node:26\nWORKDIR /app\nCOPY . .\nCMD ["node", "server.mjs"]\n');
   project.write('compose.yaml', read('compose.yaml') + services);
   await project.dsp('init');
   return [project, read('dsp.config.ts').replaceAll('FILL-IN', 'demo')];

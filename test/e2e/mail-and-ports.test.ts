@@ -7,7 +7,7 @@ import { dsp, isolatedFolder } from '../support/dsp.ts';
 import { hasContainerNetworks, hasNetworks } from '../support/networks.ts';
 
 const hasDocker = (await dockerForTests()) !== undefined && hasContainerNetworks;
-const { base = 'node:24-slim' } = imagesForTests;
+const { base = 'node:26-slim' } = imagesForTests;
 const images = Object.entries({ ...imagesForTests, api: base, audit: base });
 
 let folder: string;

@@ -62,7 +62,7 @@ test('a sweep blames the step of the violation, and stops', async () => {
 });
 
 describe.skipIf(docker === undefined)('in containers', () => {
-  const image = imagesForTests['base'] ?? 'node:24';
+  const image = imagesForTests['base'] ?? 'node:26';
   const flags = `--system sharded --runtime docker --image east=${image} --image west=${image} ${kills}`;
 
   test('two roles may have leaders of the same term', async () => {

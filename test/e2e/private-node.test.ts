@@ -98,7 +98,7 @@ test('DSP_NODE_BINARY replaces the download, and must be new enough', async () =
     );
   expect((await planOn(process.execPath)).exitCode).toBe(0);
   const { exitCode, stderr } = await planOn(join(folder, versions[1]!, 'package/bin/node'));
-  expect(stderr).toMatch(/needs Node 24 or newer, and this is Node 22.*DSP_NODE_BINARY is /);
+  expect(stderr).toMatch(/needs Node 26 or newer, and this is Node 22.*DSP_NODE_BINARY is /);
   expect(exitCode).toBe(69);
   expect(fs.existsSync(cache)).toBe(false);
 });

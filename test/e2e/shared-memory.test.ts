@@ -56,7 +56,7 @@ const runtimes = [
   {
     name: 'containers',
     runs: docker !== undefined && hasContainerNetworks,
-    flags: ` --runtime docker --image marks=${imagesForTests['base'] ?? 'node:24-slim'}`,
+    flags: ` --runtime docker --image marks=${imagesForTests['base'] ?? 'node:26-slim'}`,
     prefix: ['env'],
   },
 ];

@@ -1,7 +1,7 @@
 /** Whatever a user skips, no step, audit or storm injects it. */
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { faultTimeline } from '../../src/core/faults/timeline.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
@@ -24,7 +24,7 @@ const families = [
 ];
 
 test('no skipped fault enters a history', { timeout: 300_000 }, async () => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.subarray(families, { minLength: 1, maxLength: 3 }),
     async (skip) => {
       const { exitCode, stderr } = await dsp(`${sweep} --skip ${skip.join()}`);

@@ -93,7 +93,7 @@ test.runIf(docker)(
     // A bind mount replaces the build, which would leave an image behind.
     const compose = readFileSync('test/fixtures/parcels/compose.yaml', 'utf8');
     const mounted = [
-      'image: node:24',
+      'image: node:26',
       'working_dir: /app',
       "volumes: ['./server.mjs:/app/server.mjs:ro']",
     ];

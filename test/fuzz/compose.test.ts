@@ -1,7 +1,7 @@
 /** Damaged files of a Compose project: each is read, or gets one sentence. */
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseDockerfile } from '../../src/compose/project/dockerfile.ts';
 import { projectFolder } from '../../src/compose/project/folder.fixture.ts';

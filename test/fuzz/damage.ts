@@ -1,7 +1,7 @@
 /**
  * Damage to a text file, as data: fast-check draws it, and finds the least that a failure needs.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** `place` is taken modulo what there is. */
 export interface Damage {

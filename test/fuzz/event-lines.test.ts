@@ -1,5 +1,5 @@
 /** No output of a node can break the recorder or its trace, and no cut can invent an event. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { logMappings } from '../../nodes/log-mappings/registry.ts';
 import { eventLabels } from '../../nodes/patterns/registry.ts';

@@ -7,7 +7,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { vi } from 'vitest';
 import { commandFailureOf } from '../../src/cli/failure.ts';
 import { exitStatus } from '../../src/core/errors.ts';
@@ -24,9 +24,9 @@ export async function fuzz<T extends [unknown, ...unknown[]]>(
   drawn: { [K in keyof T]: fc.Arbitrary<T[K]> },
   attempt: (...values: T) => unknown,
 ): Promise<void> {
-  const property = fc.asyncProperty<T>(
-    ...drawn,
-    async (...values) => void (await attempt(...values)),
+  const property = fc.property(
+    fc.tuple<T>(...drawn),
+    async (values) => void (await attempt(...values)),
   );
   await fc.assert(property, { numRuns: scaled(count), seed });
 }

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { validateHeaderName, validateHeaderValue } from 'node:http';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EntryScanner } from '../../src/services/traffic/har/entry-scanner.ts';
 import {

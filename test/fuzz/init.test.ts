@@ -1,7 +1,7 @@
 /** Damaged OpenAPI and `.env` files: `dsp init` writes code that runs, and no text becomes code. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { projectFolder } from '../../src/compose/project/folder.fixture.ts';
 import { portText } from '../../src/cli/init/env-file.ts';

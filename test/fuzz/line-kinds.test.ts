@@ -1,5 +1,5 @@
 /** Any output gives slugs that options can name, and values never change a slug. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { rankOfLine } from '../../src/core/faults/line-rank.ts';
 import { LineReader } from '../../src/runtimes/disks/lines/line-reader.ts';

@@ -2,7 +2,7 @@
  * Flags, variables and configuration files with anything in them: a plan, or one sentence about
  * what is wrong.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, test, vi } from 'vitest';
 import { loadOclif } from '../../src/cli/oclif.ts';
 import { commands } from '../../src/cli/commands/index.ts';

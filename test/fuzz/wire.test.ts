@@ -1,5 +1,5 @@
 /** The protocol readers, on any chunks and on damaged bytes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { conversations } from '../../src/wire/taps/conversations.fixture.ts';
 import { binaryLiteral } from '../../src/wire/protocols/postgres/values.ts';

@@ -2,7 +2,7 @@
  * Random cases are the same in every run, so that a change is judged and not luck. `DSP_TEST_SEED`
  * chooses others, for a longer search.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 fc.configureGlobal({
   ...fc.readConfigureGlobal(),

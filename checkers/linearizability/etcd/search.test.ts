@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { CheckResult } from '../../../src/core/findings/verdict.ts';
 import { parseHistory } from '../../../src/store/formats/read-history.ts';
@@ -75,7 +75,7 @@ test('the verdict is that of the reference engine, also on damaged reports', asy
   });
   const verdicts = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       traffic,
       fc.boolean(),
       fc.nat(6),

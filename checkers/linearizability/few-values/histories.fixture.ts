@@ -2,7 +2,7 @@
  * Register histories with arbitrary results and many unknown writes, so that most orders need
  * chains of unknown operations, and compete for them.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 interface DrawnCall {
   readonly kind: string;

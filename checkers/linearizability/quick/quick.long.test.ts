@@ -2,7 +2,7 @@
  * Quick decisions are correct: compared with the oracle on all small histories, and with the
  * reference engine on longer ones.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sampled, scaled } from '../../../test/support/size.ts';
 import type { History } from '../../../src/core/history/entry.ts';
@@ -65,9 +65,9 @@ describe('every small history', () => {
 describe('random histories', () => {
   const shape = { operationsMax: 40, processes: 5, lieEvery: 10, values: 5 };
 
-  test.each([false, true])('of registers (unique values: %s)', (unique) => {
+  test.each([false, true])('of registers (unique values: %s)', async (unique) => {
     let solved = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(tapes(200), fc.boolean(), (tape, reading) => {
         const family = unique ? 'register' : 'cas-register';
         const history = historyFromTape(family, tape, { ...shape, unique });
@@ -126,9 +126,9 @@ describe('the pass that never goes back', () => {
     expect(solves([...alone, ...both, ...later])).toBe(true);
   });
 
-  test('says of each of many objects what it says of it alone, and forgets it', () => {
+  test('says of each of many objects what it says of it alone, and forgets it', async () => {
     const shape = { operationsMax: 20, processes: 3, lieEvery: 10, values: 4 };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(tapes(60), { minLength: 2, maxLength: 4 }), (drawn) => {
         const histories = drawn.map((tape) => historyFromTape('cas-register', tape, shape));
         const own = table(sideBySide(histories));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { nodeId } from '../../../src/core/model/ids.ts';
 import { scaled } from '../../../test/support/size.ts';
@@ -28,12 +28,12 @@ describe('versioned entries', () => {
     expect(entries.versionOf(owner)).toBe(0);
   });
 
-  test('are complete after updates of any size, lost or repeated on their way', () => {
+  test('are complete after updates of any size, lost or repeated on their way', async () => {
     const writes = fc.array(fc.constantFrom('a', 'b', 'c', 'd'), { minLength: 1, maxLength: 20 });
     const deliveries = fc.array(
       fc.record({ sizeMax: fc.integer({ min: 1, max: 4 }), isLost: fc.boolean() }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(writes, deliveries, (keys, steps) => {
         const from = versionedEntries();
         const to = versionedEntries();

@@ -21,7 +21,7 @@ async function violatedBy(part: MakeUpdateQueue): Promise<readonly string[]> {
       throw error;
     },
   });
-  const turn = () => new Promise(setImmediate);
+  const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
   for (let round = 0; round < 3; round++) {
     queue.submit(turn, 'protocol');
     for (let n = 0; n < 5; n++) queue.submit(() => {}, 'request');

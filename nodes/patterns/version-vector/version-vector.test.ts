@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { WallTimeMs } from '../../../src/core/time.ts';
 import { clusterAfter, numberMax } from './cluster.fixture.ts';
@@ -45,8 +45,8 @@ describe('a write', () => {
 });
 
 describe('merging', () => {
-  test('gives the same in any order and any number of times', () => {
-    fc.assert(
+  test('gives the same in any order and any number of times', async () => {
+    await fc.assert(
       fc.property(states, ([a, b, c]) => {
         expect(merge(a!, b!)).toEqual(merge(b!, a!));
         expect(merge(a!, merge(b!, c!))).toEqual(merge(merge(a!, b!), c!));
@@ -56,8 +56,8 @@ describe('merging', () => {
     );
   });
 
-  test('changes nothing exactly where one state covers the other', () => {
-    fc.assert(
+  test('changes nothing exactly where one state covers the other', async () => {
+    await fc.assert(
       fc.property(states, ([a, b]) => {
         const isUnchanged = JSON.stringify(merge(a!, b!)) === JSON.stringify(merge(a!, a!));
         expect(covers(a!, b!)).toBe(isUnchanged);
@@ -75,14 +75,16 @@ const isRight = (versions: VersionVectors) => (tape: readonly number[]) => {
   );
 };
 
-test('replicas show every write that they know of and that no other had seen, and no more', () => {
-  fc.assert(fc.property(tapes, isRight(versionVectors)), { numRuns: 300 });
+test('replicas show every write that they know of and that no other had seen, and no more', async () => {
+  await fc.assert(fc.property(tapes, isRight(versionVectors)), { numRuns: 300 });
 });
 
-test.each(Object.entries(versionVectorBugs))('with %s they do not', (_, bug) => {
+test.each(Object.entries(versionVectorBugs))('with %s they do not', async (_, bug) => {
   // The clock advances by two seconds with each reading.
   let nowMs = 0;
   const versions = bug.part({ wallNow: () => (nowMs += 2000) as WallTimeMs });
   const search = { seed: 1, numRuns: 10_000, endOnFailure: true };
-  expect(fc.check(fc.property(tapes, isRight(versions)), search).failed).toBe(true);
+  await expect(fc.assert(fc.property(tapes, isRight(versions)), search)).rejects.toThrow(
+    'Property failed',
+  );
 });

@@ -5,7 +5,7 @@ import { summaries } from './summaries.ts';
 export class RunOnNode extends DspCommand {
   static override summary = summaries.node;
   static override description =
-    'Code that imports dsp-harness needs Node 24. All arguments go to Node. PATH stays as it is, so your servers keep their own.';
+    'Code that imports dsp-harness needs Node 26. All arguments go to Node. PATH stays as it is, so your servers keep their own.';
   static override usage = 'node SCRIPT [ARGUMENTS...]';
   static override examples = ['dsp node node_modules/vitest/vitest.mjs run regression.test.ts'];
   static override strict = false;

@@ -1,7 +1,7 @@
 /** The `dsp doctor` check of the Node.js version. The launcher already replaces an old one. */
 import type { DoctorProbe } from './probe.ts';
 
-const majorNeeded = 24;
+const majorNeeded = 26;
 
 export const probeNode: DoctorProbe = async () => {
   const version = process.versions.node;

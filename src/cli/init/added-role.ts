@@ -54,7 +54,7 @@ export function appLines(surveyed: ProjectSurvey, role: AddedRole): string {
     ...(!findings.image && role.usesDocker
       ? [
           fillIn('an image that can run it, or `build` with a Dockerfile'),
-          `image: ${quotedSource(application?.image ?? 'node:24')},`,
+          `image: ${quotedSource(application?.image ?? 'node:26')},`,
           `container: { copies: { '/app': import.meta.dirname }, workingFolder: ${quotedSource(folder === '.' ? '/app' : `/app/${folder}`)} },`,
         ]
       : []),

@@ -214,5 +214,5 @@ function nodePackage(text: string, exists: (file: string) => boolean): readonly 
     migrate,
     seed: scriptCommand(seedScripts),
   };
-  return [{ manifest: 'package.json', image: 'node:24', ...(start && { start }), ...jobs }];
+  return [{ manifest: 'package.json', image: 'node:26', ...(start && { start }), ...jobs }];
 }

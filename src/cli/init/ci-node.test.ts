@@ -6,7 +6,7 @@ import { folderWith } from './folder.fixture.ts';
 const engines = (node: string): string => JSON.stringify({ engines: { node } });
 
 test.each<[Record<string, string>, ProjectNode]>([
-  [{}, { major: 24 }],
+  [{}, { major: 26 }],
   [{ 'package.json': '{}' }, { major: 20 }],
   [{ 'package.json': engines('>=18') }, { major: 20 }],
   [{ 'api/package.json': engines('22.x') }, { major: 22, file: 'api/package.json' }],
@@ -17,7 +17,7 @@ test.each<[Record<string, string>, ProjectNode]>([
   ],
   [{ '.nvmrc': 'lts/iron' }, { major: 20, file: '.nvmrc' }],
   [{ '.tool-versions': 'golang 1.26\nnodejs 22.1.0' }, { major: 22, file: '.tool-versions' }],
-  [{ '.tool-versions': 'golang 1.26' }, { major: 24 }],
+  [{ '.tool-versions': 'golang 1.26' }, { major: 26 }],
 ])('a team on Node 20 with %j gets %j', (files, expected) => {
   const { folder, holder } = folderWith(files);
   onTestFinished(() => rmSync(holder, { recursive: true }));

@@ -12,7 +12,7 @@ export interface ProjectNode {
   readonly file?: string;
 }
 
-const defaultMajor = 24;
+const defaultMajor = 26;
 
 /** Each returns the version that such a file pins. The first file that has one counts. */
 const versionFiles: Readonly<Record<string, (text: string) => string | undefined>> = {

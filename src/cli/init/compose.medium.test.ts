@@ -20,7 +20,7 @@ function initialized(services: string, others: Files = {}, given: InitOptions = 
   };
 }
 
-const Dockerfile = 'FROM node:24\nEXPOSE 3000\nCMD ["node", "server.js"]\n';
+const Dockerfile = 'FROM node:26\nEXPOSE 3000\nCMD ["node", "server.js"]\n';
 
 test('a service and its database run as processes, without the admin console', () => {
   const { text, rows } = initialized(

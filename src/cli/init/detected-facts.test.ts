@@ -81,7 +81,7 @@ describe('Dockerfile', () => {
 
   test('gives the ports, without duplicates, and the data folder', () => {
     expect(
-      found('FROM node:24', 'EXPOSE 8080 8081/tcp \\', '  8080', 'expose 9', 'VOLUME ["/data"]'),
+      found('FROM node:26', 'EXPOSE 8080 8081/tcp \\', '  8080', 'expose 9', 'VOLUME ["/data"]'),
     ).toEqual({
       image: { value: 'kv', from: 'the Dockerfile: docker build -t kv .' },
       ports: { value: [8080, 8081, 9], from: 'Dockerfile (EXPOSE)' },

@@ -6,7 +6,7 @@ import type { RuntimeName, RoleNode } from '../../core/seams/role.ts';
 import { rolesFromCompose } from './compose-roles.ts';
 import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 
-const Dockerfile = `FROM node:24
+const Dockerfile = `FROM node:26
 WORKDIR /app
 ENV LEVEL=info MODE=image
 EXPOSE 3000

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { DspError } from '../../core/errors.ts';
 import { projectFolder, type Files } from '../project/folder.fixture.ts';
@@ -61,7 +61,7 @@ describe('a server behind sh -c', () => {
     expect(() => role.prepare!({ ...context, runtime: 'process' })).toThrow('does more than start');
   });
 
-  test('any script is read or refused', () => {
+  test('any script is read or refused', async () => {
     const scripts = textOf([
       ...'${}()"\'\\ \n;&#-+?:'.split(''),
       '${',
@@ -69,7 +69,7 @@ describe('a server behind sh -c', () => {
       '$(cat ',
       'toString',
     ]);
-    fc.assert(
+    await fc.assert(
       fc.property(scripts, (text) => isHandled(() => argumentsOf(`redis-server ${text}`))),
       { numRuns: 1000, seed: 1 },
     );
@@ -138,7 +138,7 @@ describe('configuration files', () => {
 
   test.each(['postgres', 'mysql', 'redis'] as const)(
     'any file of %s is read or refused',
-    (kind) => {
+    async (kind) => {
       const texts = textOf([...'="\'\\ \n#!/*a\0'.split(''), 'include', '_dir', '[mysqld]\n']);
       const read = (text: string) => {
         const none = mountedFiles({});
@@ -148,7 +148,7 @@ describe('configuration files', () => {
         };
         return withFiles(kind, [['', '/main']], { image: kind, files, ignored: [] });
       };
-      fc.assert(
+      await fc.assert(
         fc.property(texts, (text) => isHandled(() => read(text))),
         { numRuns: 300, seed: 1 },
       );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../random.ts';
 import { fail, ok } from '../seams/client.ts';
@@ -76,8 +76,8 @@ describe('choosing the thread of an operation', () => {
 });
 
 describe('reserve', () => {
-  test('keeps the threads of each kind apart, whatever the responses are', () => {
-    fc.assert(
+  test('keeps the threads of each kind apart, whatever the responses are', async () => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const simulated = run(
           limit(

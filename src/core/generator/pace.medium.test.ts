@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ok } from '../seams/client.ts';
 import { nsPerSecond } from '../time.ts';
@@ -82,8 +82,8 @@ describe('delay', () => {
 });
 
 describe('time limit and sleep', () => {
-  test('never emits once its time has passed', () => {
-    fc.assert(
+  test('never emits once its time has passed', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 3_000 }),
         fc.integer({ min: 1, max: 500 }),

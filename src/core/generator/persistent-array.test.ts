@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { PersistentArray } from './persistent-array.ts';
 
-test('deriving a list never changes the original', () => {
+test('deriving a list never changes the original', async () => {
   const changes = fc.array(fc.tuple(fc.nat(1000), fc.nat(9)), { maxLength: 50 });
-  fc.assert(
+  await fc.assert(
     fc.property(changes, (all) => {
       const lists = [{ places: new PersistentArray<number>(), items: new Map<number, number>() }];
       for (const [place, item] of all) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../random.ts';
 import { repeat } from './limit.ts';
@@ -18,8 +18,8 @@ function openAt(f: string, { history }: ReturnType<typeof run>): number {
 }
 
 describe('barriers', () => {
-  test('phases come in order, each with no operation of the one before open', () => {
-    fc.assert(
+  test('phases come in order, each with no operation of the one before open', async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.integer({ min: 1, max: 9 }), (seed, count) => {
         const simulated = run(
           phases(repeat(count, op('a')), repeat(count, op('b')), once(op('c'))),

@@ -1,5 +1,5 @@
 /** Properties of all generators built from these combinators, tested on random combinations. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import { pair } from '../history/operation.ts';
@@ -73,8 +73,8 @@ const simulated = (generator: Generator, seed: number) =>
   });
 
 describe('any tree of generators', () => {
-  test('gives a well-formed history: one operation a process at a time, no process after its info', () => {
-    fc.assert(
+  test('gives a well-formed history: one operation a process at a time, no process after its info', async () => {
+    await fc.assert(
       fc.property(generators, fc.integer(), (generator, seed) => {
         const { entries } = simulated(generator, seed).history;
         expect(pair(entries, () => true).problems).toEqual([]);
@@ -90,8 +90,8 @@ describe('any tree of generators', () => {
     );
   });
 
-  test('never gets stuck', () => {
-    fc.assert(
+  test('never gets stuck', async () => {
+    await fc.assert(
       fc.property(generators, fc.integer(), (generator, seed) => {
         expect(simulated(generator, seed).ended).not.toBe('stuck');
       }),
@@ -99,8 +99,8 @@ describe('any tree of generators', () => {
     );
   });
 
-  test('is pure: a second step gives the same result and has no effect', () => {
-    fc.assert(
+  test('is pure: a second step gives the same result and has no effect', async () => {
+    await fc.assert(
       fc.property(generators, fc.integer(), (generator, seed) => {
         const plain = simulated(generator, seed);
         expect(simulated(checkedForPurity(generator), seed)).toEqual(plain);
@@ -130,8 +130,8 @@ const operations = (seed: number, worldSeed: number, clientThreads: number) =>
   ).map(({ f, key, value }) => ({ f, key, value }));
 
 describe('the load of clients', () => {
-  test('is the same sequence for the same seed, regardless of responses and timing', () => {
-    fc.assert(
+  test('is the same sequence for the same seed, regardless of responses and timing', async () => {
+    await fc.assert(
       fc.property(
         fc.nat(),
         fc.nat(),

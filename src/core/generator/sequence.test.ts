@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { flipFlop } from './flip-flop.ts';
 import { limit, repeat } from './limit.ts';
@@ -27,8 +27,8 @@ describe('sequence, limit and cycle', () => {
     expect(() => run(cycle(nothing))).toThrow(/10000 generators in a row that yield nothing/);
   });
 
-  test('a limit gives exactly the first operations, or all when there are fewer', () => {
-    fc.assert(
+  test('a limit gives exactly the first operations, or all when there are fewer', async () => {
+    await fc.assert(
       fc.property(fc.nat(40), fc.nat(40), (count, available) => {
         const values = invocations(run(limit(count, limit(available, counted('a')))));
         expect(values.map((entry) => entry.value)).toEqual(

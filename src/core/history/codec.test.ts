@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { DspError } from '../errors.ts';
 import { decodeEntries, decodeHeader, encodeEntry, encodeHeader } from './codec.ts';
@@ -77,9 +77,9 @@ describe('the codec', () => {
     );
   });
 
-  test('any input gives a history or a data error', () => {
+  test('any input gives a history or a data error', async () => {
     const line = fc.oneof(fc.string(), fc.json(), fc.constantFrom(...text.split('\n')));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(line), fc.boolean(), (lines, withHeader) => {
         const any = (withHeader ? encodeHeader(header) : '') + lines.join('\n');
         try {

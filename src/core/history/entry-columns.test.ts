@@ -1,5 +1,5 @@
 /** Entries can be restored from columns unchanged. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { nodeId } from '../model/ids.ts';
 import { eachEntry, entryCount, operationCount } from './entry-columns.ts';
@@ -36,8 +36,8 @@ const entries = fc
     }));
   });
 
-test('any entries survive a round trip through columns', () => {
-  fc.assert(
+test('any entries survive a round trip through columns', async () => {
+  await fc.assert(
     fc.property(entries, (history) => {
       const columns = columnsOfEntries(history);
       expect([...eachEntry({ entries: [], columns })]).toEqual(history);
@@ -50,8 +50,8 @@ test('any entries survive a round trip through columns', () => {
   );
 });
 
-test('an operation can be rebuilt from the rows of its entries', () => {
-  fc.assert(
+test('an operation can be rebuilt from the rows of its entries', async () => {
+  await fc.assert(
     fc.property(entries, (history) => {
       const columns = columnsOfEntries(history);
       const { operations, problems } = pair(history);

@@ -1,5 +1,5 @@
 /** Lists can be restored from their encoding unchanged. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { growingColumns, numberOfValue } from './entry-columns.ts';
 import { HistoryTooLarge, isList, valueOf } from './lists.ts';
@@ -13,8 +13,8 @@ const { tree } = fc.letrec<{ tree: unknown }>((tie) => ({
 }));
 const list = fc.array(tree, { maxLength: 4 });
 
-test('lists survive a round trip', () => {
-  fc.assert(
+test('lists survive a round trip', async () => {
+  await fc.assert(
     fc.property(fc.array(list, { maxLength: 6 }), (all) => {
       const columns = growingColumns(1);
       const numbers: number[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Entry, EntryType, ProcessId } from './entry.ts';
 import { pair } from './operation.ts';
@@ -68,9 +68,9 @@ describe('pairing', () => {
     expect(operations).toMatchObject([{ process: 'nemesis:kill', outcome: 'info' }]);
   });
 
-  test('whatever the entries are, each invocation gives one operation, in their order', () => {
+  test('whatever the entries are, each invocation gives one operation, in their order', async () => {
     const types = fc.constantFrom<EntryType>('invoke', 'ok', 'fail', 'info');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat({ max: 3 }), types)), (drawn) => {
         const entries = drawn.map(([process, type], index) => entry(index, process, type));
         const { operations, problems } = pair(entries);

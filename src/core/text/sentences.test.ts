@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { headlineAndRest, linesOf, sentencesOf } from './sentences.ts';
 
@@ -22,7 +22,7 @@ test('a headline does not end at the punctuation of a quotation', () => {
   expect(headlineAndRest(`${start} key 3": ${long}`)).toEqual([`${start} key 3"`, long]);
 });
 
-test('any text is split into short lines without losing a word', () => {
+test('any text is split into short lines without losing a word', async () => {
   const unit = fc.constantFrom(
     'ab',
     ' ',
@@ -36,7 +36,7 @@ test('any text is split into short lines without losing a word', () => {
     '😀'.repeat(50),
   );
   const words = (text: string): string => text.replaceAll(/[ ,:;…]/g, '');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit, maxLength: 200, size: 'max' }), (text) => {
       const lines = headlineAndRest(text);
       expect(lines[0].length).toBeLessThanOrEqual(140);

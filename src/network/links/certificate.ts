@@ -35,7 +35,7 @@ export function selfSigned(): { readonly key: string; readonly cert: string } {
   // A bit string begins with the number of its unused bits.
   const signature = der(tags.bitString, Buffer.of(0), sign('sha256', signed, privateKey));
   return {
-    key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
+    key: privateKey.export({ type: 'pkcs8', format: 'pem' }),
     cert: new X509Certificate(sequence(signed, ecdsaWithSha256, signature)).toString(),
   };
 }

@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import { seededRandom } from '../../core/random.ts';
@@ -96,7 +96,7 @@ const step = fc.oneof(
   },
 );
 
-test('deferring changes nothing that is forwarded, recorded or counted', () => {
+test('deferring changes nothing that is forwarded, recorded or counted', async () => {
   const three = fc.array(fc.oneof(fc.constantFrom(...conversations), fc.constant(writes)), {
     minLength: 3,
     maxLength: 3,
@@ -119,7 +119,7 @@ test('deferring changes nothing that is forwarded, recorded or counted', () => {
     });
     expect(deferred).toEqual(immediate);
   });
-  fc.assert(property, { numRuns: scaled(1200) });
+  await fc.assert(property, { numRuns: scaled(1200) });
 });
 
 /** `unsent` alternates the bytes of both sides. After the last, the receiver closes. */

@@ -180,17 +180,15 @@ function drawnEvents(
 ): DrawnEvent[] {
   const evidenceKeys = new Set(evidenceMarks.map(identityOf));
   const others = marksInRange.filter((mark) => !evidenceKeys.has(identityOf(mark)));
-  return (
-    [...evidenceMarks, ...others]
-      .map((mark, i): DrawnEvent => {
-        const lifeline = lifelines.indexOf(mark.node);
-        const isEvidence = i < evidenceMarks.length;
-        return Object.assign({ lifeline, evidence: isEvidence }, mark);
-      })
-      // Line 0 is the clients', which has no events, and -1 is a node without a line.
-      .filter(({ timeUs, lifeline }) => lifeline > 0 && rangesOverlap(moment(timeUs), range))
-      .toSorted((a, b) => a.timeUs - b.timeUs)
-  );
+  return [...evidenceMarks, ...others]
+    .map((mark, i): DrawnEvent => {
+      const lifeline = lifelines.indexOf(mark.node);
+      const isEvidence = i < evidenceMarks.length;
+      return Object.assign({ lifeline, evidence: isEvidence }, mark);
+    })
+    // Line 0 is the clients', which has no events, and -1 is a node without a line.
+    .filter(({ timeUs, lifeline }) => lifeline > 0 && rangesOverlap(moment(timeUs), range))
+    .toSorted((a, b) => a.timeUs - b.timeUs);
 }
 
 /** The evidence may cite another source's report of an observed event, with another time. */

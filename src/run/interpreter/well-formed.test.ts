@@ -1,5 +1,5 @@
 /** The history is well-formed for any behaviour of clients and nemeses, tested with random ones. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import { decodeEntries, encodeEntry, encodeHeader } from '../../core/history/codec.ts';
@@ -119,7 +119,7 @@ function expectWellFormed(entries: readonly Entry[]): void {
 
 test('the history is well-formed, complete, and read back as it was written', async () => {
   await fc.assert(
-    fc.asyncProperty(scenarios, async (scenario) => {
+    fc.property(scenarios, async (scenario) => {
       const { entries } = await historyOf(scenario);
       expectWellFormed(entries);
       const header = { format: 'dsp-history', version: 1, originNs: 0, startedAt: '' } as const;
@@ -133,7 +133,7 @@ test('the history is well-formed, complete, and read back as it was written', as
 
 test('what is recorded as fail was never sent, or was refused by its client', async () => {
   await fc.assert(
-    fc.asyncProperty(scenarios, async (scenario) => {
+    fc.property(scenarios, async (scenario) => {
       const { entries, clients } = await historyOf(scenario);
       const sent = new Set(clients.flatMap((each) => each.calls));
       const unsent = entries.filter(

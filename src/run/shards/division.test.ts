@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import { divideWork } from './division.ts';
@@ -6,9 +6,9 @@ import { divideWork } from './division.ts';
 const shardCounts = fc.integer({ min: 1, max: 9 });
 const runs = { numRuns: scaled(600) };
 
-test('shards differ by at most the longest bundle, also if unlikely work never comes up', () => {
+test('shards differ by at most the longest bundle, also if unlikely work never comes up', async () => {
   const lengths = fc.array(fc.integer({ min: 1, max: 60 }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.tuple(lengths, lengths), shardCounts, (lengthsByTier, shards) => {
       const tiers = lengthsByTier.map((all, tier) =>
         all.map((seconds, index) => ({ bundle: `${tier}.${index}`, seconds })),

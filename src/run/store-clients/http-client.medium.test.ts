@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { classify } from '../../core/model/error-registry.ts';
 import { httpClient, type HttpSend } from './http-client.ts';
@@ -109,14 +109,14 @@ test('a written key counts as missing only once a read has found a value', () =>
   expect(miss).not.toThrow();
 });
 
-test('every value survives as a string that needs no escaping', () => {
+test('every value survives as a string that needs no escaping', async () => {
   const values = fc.oneof(
     fc.integer(),
     fc.string(),
     fc.string({ unit: 'binary' }),
     fc.constant(null),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(values, (value) => {
       expect(encodeValue(value)).toMatch(/^[\w-]+$/);
       expect(decodeValue(encodeValue(value))).toBe(value);

@@ -126,7 +126,7 @@ async function reportedIdMax(probe: RunningContainer, log: string, image: string
 const cannotRunNode = (image: string, why: string, cause?: unknown): Error =>
   environmentError(
     `cannot run Node in a container of ${image}: ${why}`,
-    'the base image needs Node 24; --image base=IMAGE names another',
+    'the base image needs Node 26; --image base=IMAGE names another',
     cause,
   );
 

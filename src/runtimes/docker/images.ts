@@ -5,8 +5,8 @@ import type { RoleImage } from './role-image.ts';
 
 /** The public images that dsp uses by default, pinned. */
 export const publicImages = {
-  /** The base of the image that dsp builds. Any image with Node 24 works. */
-  base: 'node:24.21.0-slim',
+  /** The base of the image that dsp builds. Any image with Node 26 works. */
+  base: 'node:26.15.1-slim',
   toxiproxy: 'ghcr.io/shopify/toxiproxy:2.12.0',
 } as const;
 

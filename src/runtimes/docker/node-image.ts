@@ -122,7 +122,7 @@ async function build(
   } catch (cause) {
     throw environmentError(
       `the image of dsp's nodes cannot be built on ${base}: ${daemonMessage(cause)}`,
-      `its base needs Node 24 and iproute2${hasFirewall ? ' with nftables,' : ''} or apt; --image base=IMAGE names another`,
+      `its base needs Node 26 and iproute2${hasFirewall ? ' with nftables,' : ''} or apt; --image base=IMAGE names another`,
       cause,
     );
   }

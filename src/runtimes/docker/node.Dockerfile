@@ -1,6 +1,6 @@
 # The image of dsp's own nodes, of the agent, and of the helper that sets the links' addresses.
 # node-image.ts builds its context, which has only the code that runs in it. The base image needs
-# Node 24 and either iproute2 or apt.
+# Node 26 and either iproute2 or apt.
 ARG BASE
 FROM ${BASE}
 RUN command -v ip >/dev/null || (apt-get update && apt-get install --yes --no-install-recommends iproute2 && rm -rf /var/lib/apt/lists/*)

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import { DspError } from '../../core/errors.ts';
@@ -17,7 +17,7 @@ test('ids of 64 bits that differ in their last digit stay different', () => {
   ]);
 });
 
-test('any line is a message, or is refused in one short sentence', () => {
+test('any line is a message, or is refused in one short sentence', async () => {
   const fields = fc.record(
     { src: fc.jsonValue(), dest: fc.string(), body: fc.jsonValue() },
     { requiredKeys: [] },
@@ -27,7 +27,7 @@ test('any line is a message, or is refused in one short sentence', () => {
     fc.json(),
     fields.map((each) => JSON.stringify(each)),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(lines, (line) => {
       try {
         return typeof parseMessage('n0', line).body === 'object';

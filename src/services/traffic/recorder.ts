@@ -22,7 +22,7 @@ import {
   respondWithText,
 } from './proxy/pass-request.ts';
 import { Turns } from './proxy/turns.ts';
-import { RequestWithoutOffers } from './proxy/upgrade-offers.ts';
+import { acceptsUpgrade } from './proxy/upgrade-offers.ts';
 import { headerBytesMax } from './send.ts';
 import { isSocketIoPoll, SkipCounts, type Skipped, skipReasons } from './skipping.ts';
 
@@ -129,7 +129,7 @@ class ProxyRecorder implements TrafficRecorder {
   #newServer(): Server {
     // Node would close an idle connection after 5 s, just when a test may be reusing it.
     const limits = { maxHeaderSize: headerBytesMax, requestTimeout: 0, keepAliveTimeout: 0 };
-    const options = { ...limits, IncomingMessage: RequestWithoutOffers };
+    const options = { ...limits, shouldUpgradeCallback: acceptsUpgrade };
     return createBrowsableServer(options, {
       onRequest: (incoming, client) => void this.#receive(incoming, client),
       onUpgrade: (incoming, socket, head) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import { headerOf } from './messages.ts';
@@ -77,7 +77,7 @@ describe('slots', () => {
     'text/html',
   );
 
-  test('any request keeps its bytes if no value is replaced, and any response can be read', () => {
+  test('any request keeps its bytes if no value is replaced, and any response can be read', async () => {
     const property = fc.property(text, text, text, type, (target, header, body, contentType) => {
       const headers = {
         'content-type': contentType,
@@ -91,7 +91,7 @@ describe('slots', () => {
       for (const { value } of valuesInResponse(request.target, { ...request, status: 200 }))
         expect(value).not.toMatch(/\s/);
     });
-    fc.assert(property, { numRuns: scaled(6000) });
+    await fc.assert(property, { numRuns: scaled(6000) });
   });
 
   test('a deeply nested body has no slots', () => {

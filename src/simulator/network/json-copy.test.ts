@@ -6,6 +6,15 @@ import { jsonCopy } from './json-copy.ts';
 /** The reference implementation. */
 const byJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 
+/** The copy, or the class of the error. A typed array may have BigInts, which JSON refuses. */
+function outcomeOf(copy: (value: unknown) => unknown, value: unknown): unknown {
+  try {
+    return copy(value);
+  } catch (thrown) {
+    return (thrown as Error).constructor;
+  }
+}
+
 /** Any value that code may put into a frame, including ones that JSON cannot express. */
 const anything = fc.anything({
   withDate: true,
@@ -18,7 +27,7 @@ const anything = fc.anything({
 describe('a JSON copy', () => {
   test.prop([anything])('equals what JSON gives', (value) => {
     const frame = { kind: 'frame', value };
-    expect(isDeepStrictEqual(jsonCopy(frame), byJson(frame))).toBe(true);
+    expect(isDeepStrictEqual(outcomeOf(jsonCopy, frame), outcomeOf(byJson, frame))).toBe(true);
   });
 
   test.each([

@@ -103,9 +103,9 @@ function inVirtualTime(host: NodeJsHost, binding: AddOnExports): object {
       return void deliver(promise).then((results) => process.nextTick(callback, ...results));
     };
   return Object.fromEntries(
-    Object.entries(binding).map(([name, value]) => [
+    Object.entries<unknown>(binding).map(([name, value]) => [
       name,
-      typeof value === 'function' ? wrap(value) : value,
+      typeof value === 'function' ? wrap(value as NativeCall) : value,
     ]),
   );
 }

@@ -14,7 +14,6 @@ export function sqliteOf(host: Pick<NodeJsHost, 'refuse'>): object {
     constructor(path: string, options: Sqlite.DatabaseSyncOptions = {}) {
       if (path !== ':memory:') host.refuse('a database file of node:sqlite');
       if (options.allowExtension === true) host.refuse('an extension of node:sqlite');
-      if (SQLITE_ATTACH === undefined) host.refuse('node:sqlite before Node.js 24.10');
       super(path, options);
       // Installs the check of the overridden method below.
       if (this.isOpen) this.setAuthorizer(null);

@@ -1,6 +1,7 @@
 /** Errors of the operating system, as Node.js reports them. */
 import { constants } from 'node:os';
 import { getSystemErrorMap } from 'node:util';
+import { present } from '../../core/data/present.ts';
 
 export type ErrnoCode = keyof typeof constants.errno;
 
@@ -29,7 +30,7 @@ export function systemError(
       errno,
       code,
       syscall,
-      ...fields,
+      ...present(fields),
     },
   );
 }

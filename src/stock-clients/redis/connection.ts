@@ -28,6 +28,8 @@ export async function openRedis(
   const client = new Redis({
     host: server.address.host,
     port: server.address.port,
+    // Compatible servers may lack RESP3, and its HELLO would be a request that no history has.
+    protocol: 2,
     lazyConnect: true,
     retryStrategy: null,
     enableOfflineQueue: false,

@@ -1,6 +1,6 @@
 /** Operations in EDN, read by the library edn-data and by the reader of our own. */
 import { parseEDNString } from 'edn-data';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import { parseHistory } from './read-history.ts';
@@ -37,8 +37,8 @@ interface Theirs {
   readonly value: unknown;
 }
 
-test('both read the same', () => {
-  fc.assert(
+test('both read the same', async () => {
+  await fc.assert(
     fc.property(operations, fc.boolean(), (drawn, inVector) => {
       const maps = drawn.map(
         (each, process) =>
@@ -48,7 +48,7 @@ test('both read the same', () => {
       const text = inVector ? `[${lines}]` : lines;
       const { entries } = parseHistory(text, 'file', 'edn', { independent: 'no' });
       const theirs = maps.map(
-        (map) => parseEDNString(map, { mapAs: 'object', keywordAs: 'string' }) as Theirs,
+        (map) => parseEDNString(map, { mapAs: 'object', keywordAs: 'string' }) as unknown as Theirs,
       );
       expect(entries.map(({ process, f, value: read }) => [process, f, read])).toEqual(
         theirs.map((each) => [each.process, nameOf(each.f), each.value]),

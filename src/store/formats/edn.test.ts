@@ -1,5 +1,5 @@
 import { parseEDNString } from 'edn-data';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type EdnValue, readValue } from './edn.ts';
 import { scanOf } from './edn-tokens.ts';
@@ -27,16 +27,16 @@ const written = (value: EdnValue): string => {
 };
 
 describe('the EDN reader', () => {
-  test('reads what was written', () => {
-    fc.assert(
+  test('reads what was written', async () => {
+    await fc.assert(
       fc.property(values, (value) => {
         expect(read(written(value))).toEqual(value);
       }),
     );
   });
 
-  test('agrees with the library edn-data on what that can read', () => {
-    fc.assert(
+  test('agrees with the library edn-data on what that can read', async () => {
+    await fc.assert(
       fc.property(values, (value) => {
         const theirs: unknown = parseEDNString(written(value), {
           mapAs: 'object',

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { judged } from '../../../checkers/isolation/check.fixture.ts';
 import { scaled } from '../../../test/support/size.ts';
@@ -74,7 +74,7 @@ test.each([
 
 test('a damaged proof is refused or judged, and never strictly serializable', async () => {
   const insertion = fc.constantFrom('', '9', ' nil ', 'T1', '\n', ']', stale);
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.nat(stale.length),
     fc.nat(12),
     insertion,

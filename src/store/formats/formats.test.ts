@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { describePublicHistories, publicHistory } from '../../../test/support/public-histories.ts';
 import { publicHistoryPaths } from '../../../test/support/public-history-files.ts';
@@ -296,12 +296,12 @@ describe('whatever is read', () => {
   );
   const choices = fc.constantFrom(...formatChoices);
 
-  test('it is a history or a data error', () => {
+  test('it is a history or a data error', async () => {
     const options = fc.record({
       strict: fc.boolean(),
       independent: fc.constantFrom('auto', 'yes', 'no'),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 30 }), choices, options, (pieces, choice, how) => {
         try {
           const { entries } = parseHistory(pieces.join(''), 'file', choice, how);
@@ -316,7 +316,7 @@ describe('whatever is read', () => {
 });
 
 describePublicHistories('damaged public histories', () => {
-  test('a recorded history with one character changed is a history or a data error', () => {
+  test('a recorded history with one character changed is a history or a data error', async () => {
     const samples = [
       'etcd-jepsen/etcd_000.log',
       'kv/c01-ok.txt',
@@ -326,7 +326,7 @@ describePublicHistories('damaged public histories', () => {
       JSON.stringify(parseHistory(text, 'file').entries).replaceAll('},{', '},\n{');
     const recordedTexts = samples.map((path) => readFileSync(publicHistory(path), 'utf8'));
     const texts = [...recordedTexts, own, jsonOf(recordedTexts[0]!)];
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(...texts),
         fc.nat(),

@@ -1,7 +1,7 @@
 /** JSON of other tools: elle-cli's arrays, and an object a line. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import { detectFormat } from './detect.ts';
@@ -119,7 +119,7 @@ test('nothing is held of a text that was read', async () => {
   await expect.poll(() => heapBytes() - before, { timeout: 10_000 }).toBeLessThan(2 ** 22);
 });
 
-test('it makes no difference in which pieces a text comes', () => {
+test('it makes no difference in which pieces a text comes', async () => {
   const edn =
     '[#op {:type :invoke, :f :w, :value "a;b"} ; c\n {:type :ok :f :w :value [1 (2 "é")]}]\n';
   const broken = '{:type :invoke :f [}\n{:type :invoke :f :read}\n{:f';
@@ -132,7 +132,7 @@ test('it makes no difference in which pieces a text comes', () => {
     ['{:type :invoke, :f :r} #_gone\n\n{:type :ok, :f', 'edn'],
     [log, 'jepsen-log'],
   );
-  fc.assert(
+  await fc.assert(
     fc.property(texts, fc.integer({ min: 1, max: 50 }), ([text, form], size) => {
       const readIn = (charactersMax: number) => {
         const builder = historyBuilder('file', { strict: false, independent: 'auto' });

@@ -1,5 +1,5 @@
 /** Lines of histories, however the pieces that they come in are cut. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import { HistoryTooLarge } from '../../core/history/lists.ts';
@@ -61,7 +61,7 @@ describe.each(Object.entries(forms))('%s', (_, [format, head, write]) => {
     expect(problems.count > 0 || torn).toBe(true);
   });
 
-  test('it makes no difference where pieces begin, whatever stands between the lines', () => {
+  test('it makes no difference where pieces begin, whatever stands between the lines', async () => {
     const between = fc.constantFrom(
       '\n',
       '\n',
@@ -74,7 +74,7 @@ describe.each(Object.entries(forms))('%s', (_, [format, head, write]) => {
       'é\n',
       '}\n',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(between, { minLength: 4, maxLength: 16 }),
         fc.integer({ min: 1, max: 400 }),

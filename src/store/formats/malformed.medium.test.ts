@@ -1,6 +1,6 @@
 /** Malformed files: which problems are reported, and what is left to be judged. */
 import { fileURLToPath } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { encodeEntry, encodeHeader } from '../../core/history/codec.ts';
 import type { Entry } from '../../core/history/entry.ts';
@@ -249,7 +249,7 @@ describe('a line that cannot be read', () => {
   });
 });
 
-test('whatever the operations are, checkers get a history that is well formed', () => {
+test('whatever the operations are, checkers get a history that is well formed', async () => {
   const words = fc.tuple(
     fc.nat({ max: 3 }),
     fc.constantFrom<Entry['type']>('invoke', 'ok', 'fail', 'info'),
@@ -257,7 +257,7 @@ test('whatever the operations are, checkers get a history that is well formed', 
     fc.constantFrom<unknown>(null, 1, ['k', null], ['k', 1], ['l', 1], [['append', 1, 1]]),
   );
   const independent = fc.constantFrom('auto', 'yes', 'no' as const);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(words), independent, (operations, choice) => {
       const { entries } = read(json(operations), { independent: choice });
       expect(pair(entries).problems).toEqual([]);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import AdmZip from 'adm-zip';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, test } from 'vitest';
 import { judged } from '../../../checkers/isolation/check.fixture.ts';
 import { DspError } from '../../core/errors.ts';
@@ -172,13 +172,13 @@ describe('call and return in one record', () => {
   });
 });
 
-test('damaged text is read or refused, and never crashes a reader', () => {
+test('damaged text is read or refused, and never crashes a reader', async () => {
   const texts = fc.constantFrom(
     record(0, 1, put),
     `T1 = ${ok('[:r 1 [2]]')}`,
     'w 1 1\n=\nr(1,1,0,0)',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       texts,
       fc.nat(120),

@@ -1,7 +1,7 @@
 /**
  * Generates values and operations in every notation that a format allows, with the expected result.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export interface Rendered {
   readonly text: string;

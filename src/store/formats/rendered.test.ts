@@ -1,5 +1,5 @@
 /** Reads generated files in every format, and checks that errors name the right line. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import type { Entry } from '../../core/history/entry.ts';
@@ -10,8 +10,8 @@ import { formatChoices, parseHistory } from './read-history.ts';
 import type { FormatName } from './registry.ts';
 import { ednValues, jsonValues, type Rendered } from './rendered.fixture.ts';
 
-test('a value of EDN is read as it is meant, whatever stands between', () => {
-  fc.assert(
+test('a value of EDN is read as it is meant, whatever stands between', async () => {
+  await fc.assert(
     fc.property(ednValues, ({ text, value }) => {
       expect(readValue(scanOf(text, 'file'))).toEqual(value);
     }),
@@ -78,8 +78,8 @@ const framed = (text: string, { mark, crlf }: { mark: string; crlf: boolean }): 
 const isPlain = (values: readonly Rendered[]): boolean =>
   values.every(({ value }) => !/\\[rn]/.test(JSON.stringify(value) ?? ''));
 
-test('operations are read as they are meant, in every form', () => {
-  fc.assert(
+test('operations are read as they are meant, in every form', async () => {
+  await fc.assert(
     fc.property(
       form.chain((each) => fc.tuple(fc.constant(each), fc.array(each.values, { maxLength: 6 }))),
       frame,
@@ -125,7 +125,7 @@ const edits = fc.array(
   { maxLength: 4 },
 );
 
-test('whatever is changed in a text, it is a history that is well formed, or an error with file and line', () => {
+test('whatever is changed in a text, it is a history that is well formed, or an error with file and line', async () => {
   const texts = form.chain(({ values, written, whole }) =>
     fc
       .array(fc.tuple(fc.nat({ max: 2 }), fc.constantFrom('invoke', 'ok', 'info'), values))
@@ -137,7 +137,7 @@ test('whatever is changed in a text, it is a history that is well formed, or an 
         ),
       ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       texts,
       edits,

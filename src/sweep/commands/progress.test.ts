@@ -83,7 +83,7 @@ test('the pattern of progress must match again', () => {
 
 test('a goal must be met again, but is no proof by itself', () => {
   const goal = { kind: 'sometimes', message: 'a put', condition: true, isGoal: true } as const;
-  const met = running({ reports: [{ ...goal, node: 'driver' as NodeId }] });
+  const met = running({ reports: [{ ...goal, node: 'driver' }] });
   expect(new Progress([met], 0).isProof).toBe(false);
   expect(lackAfter({ ...met, writes: set.writes }, set)).toMatch(/"a put" was met/);
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { nemeses } from '../../../nemeses/registry.ts';
 import { scaled } from '../../../test/support/size.ts';
@@ -208,10 +208,10 @@ test.each([
   expect(planned({ option: { 'sweep.skip': skip } }).ids.join()).not.toMatch(pattern);
 });
 
-test('whatever is skipped, each step and each nemesis is run or listed', () => {
+test('whatever is skipped, each step and each nemesis is run or listed', async () => {
   const usual = allSteps(clusterCatalogue, etcdSystem());
   const words = fc.subarray([...new Set(usual.flatMap(wordsFor))], { minLength: 1, maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(words, fc.constantFrom('first', 'reduced'), (skip, depth) => {
       const system = etcdSystem({ option: { 'sweep.skip': skip.join(), 'sweep.depth': depth } });
       const { steps, notTried } = plannedSteps(clusterCatalogue, system);

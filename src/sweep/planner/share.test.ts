@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import { configSchema } from '../../config/schema.ts';
@@ -38,7 +38,7 @@ const stepNamed = (id: string) => many.steps.find((step) => idOf(step) === id);
 const learned = (id: string): PointFault =>
   parsePointStep(id, (source) => stepNamed(source)?.source)!;
 
-test('a step that all shards plan has one owner, and no step has two, whatever they observe', () => {
+test('a step that all shards plan has one owner, and no step has two, whatever they observe', async () => {
   const view = fc.record({
     hasLeader: fc.boolean(),
     used: fc.subarray([...many.cluster.topology.links]),
@@ -49,7 +49,7 @@ test('a step that all shards plan has one owner, and no step has two, whatever t
     fc.record({ 'sweep.skip': someIds }),
     fc.record({ 'sweep.only': someIds.map((ids) => `${ids},before-sync:wal,first-start`) }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(view, { minLength: 1, maxLength: 6 }), optionSets, (views, options) => {
       const { cluster, shares } = sharded(views.length, options);
       const parts = views.map(({ hasLeader, used }, index) => {

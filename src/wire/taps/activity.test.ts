@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import { Activity } from './activity.ts';
@@ -11,7 +11,7 @@ const statement = fc.oneof(
   fc.constantFrom('UPDATE t SET n = #', 'SELECT # FROM t FOR UPDATE'),
 );
 
-test('an idle transaction shows its first statement that took locks, or else its latest', () => {
+test('an idle transaction shows its first statement that took locks, or else its latest', async () => {
   const transactions = fc.array(fc.array(statement, { maxLength: 60, size: 'max' }), {
     maxLength: 3,
   });
@@ -38,7 +38,7 @@ test('an idle transaction shows its first statement that took locks, or else its
       expect(idle()).toEqual([]);
     }
   });
-  fc.assert(property, { numRuns: scaled(400) });
+  await fc.assert(property, { numRuns: scaled(400) });
 });
 
 test.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import type { ErrorFault } from '../../core/seams/errors.ts';
@@ -164,7 +164,7 @@ describe.each([1, 7, Infinity])('in chunks of %d bytes', (size) => {
 
 test('a fault changes no byte of the requests that it spares, in any chunks', () =>
   fc.assert(
-    fc.asyncProperty(fc.constantFrom(...conversations), fc.nat(5000), async ({ turns }, size) => {
+    fc.property(fc.constantFrom(...conversations), fc.nat(5000), async ({ turns }, size) => {
       const { turn, fail } = connection([], 20 + size);
       await fail({ share: 0.001 });
       const passed = turns.map((each) => turn(...each));

@@ -1,7 +1,7 @@
 x-build: &build
   context: ..
   dockerfile: quorum/Dockerfile
-  args: { BASE: '${BASE:-node:24-slim}' }
+  args: { BASE: '${BASE:-node:26-slim}' }
 
 services:
   node1:

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../../../src/core/random.ts';
+import type { CheckInput } from '../../../../src/core/seams/checker.ts';
 import { meterOf } from '../../../meter.ts';
 import { simulate } from '../../database.fixture.ts';
 import { rwRegisterFrom } from '../checker.ts';
@@ -38,7 +39,7 @@ test('an order counts only if every read fits it', () => {
 });
 
 test('dependencies that are only counted are as many as the graph has', async () => {
-  const input = { history: historyOf(true) } as never;
+  const input = { history: historyOf(true) } as CheckInput;
   const counted = await rwRegisterFrom({}).check(input, budget);
   const inGraph = await rwRegisterFrom({ consistency: 'read-committed' }).check(input, budget);
   expect(counted.figures?.['dependencies']).toBeGreaterThan(4000);

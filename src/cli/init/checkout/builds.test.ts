@@ -7,7 +7,7 @@ import { init } from '../init.ts';
 
 type Files = Readonly<Record<string, string>>;
 
-const Dockerfile = 'FROM node:24\nCOPY . .\nCMD ["node", "server.js"]\n';
+const Dockerfile = 'FROM node:26\nCOPY . .\nCMD ["node", "server.js"]\n';
 const code = { 'package.json': '{"scripts":{"start":"node server.js"}}', 'server.js': '' };
 
 /** Runs `init` in a folder `shop`, and reads back each build as "service context file target". */
@@ -67,7 +67,7 @@ test('gives each image of a monorepo its Dockerfile, and the context that has it
 });
 
 test("prefers the default variant and the image's stage, and names the other variant", () => {
-  const staged = `${Dockerfile.replace('24', '24 AS shop')}FROM shop AS debug\n`;
+  const staged = `${Dockerfile.replace('26', '26 AS shop')}FROM shop AS debug\n`;
   const files = { 'docker/alpine.Dockerfile': staged, 'docker/default.Dockerfile': staged };
   const { builds, printed } = initialized({ web: 'acme/shop' }, files);
   expect(builds).toEqual(['web . docker/default.Dockerfile shop']);
@@ -75,7 +75,7 @@ test("prefers the default variant and the image's stage, and names the other var
 });
 
 test('builds the stage of the server, not that of a tool after it', () => {
-  const stages = `${Dockerfile.replace('24', '24 AS all')}EXPOSE 3000\n${Dockerfile.replace('24', '24 AS cli')}`;
+  const stages = `${Dockerfile.replace('26', '26 AS all')}EXPOSE 3000\n${Dockerfile.replace('26', '26 AS cli')}`;
   const { builds, printed } = initialized({ web: 'acme/shop' }, { Dockerfile: stages });
   expect(builds).toEqual(['web . Dockerfile all']);
   expect(printed).toContain('FILL IN: or target cli');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { depositRace, judgeMarks } from '../../../../test/support/explored.ts';
 import { invalidRun, judgedRun } from '../../../../test/support/judged-run.ts';
@@ -208,7 +208,7 @@ test('a file gets the same text as a terminal, with each row on one line', () =>
   expect(textOf(run).replaceAll(/\n {4,}/g, ' ')).toBe(textOf(run, Infinity));
 });
 
-test('any run fits its screen, and counts the warnings and gaps that it leaves out', () => {
+test('any run fits its screen, and counts the warnings and gaps that it leaves out', async () => {
   const count = fc.integer({ min: 0, max: 25 });
   const sizes = fc.record({
     verdict: fc.constantFrom('valid', 'invalid', 'unknown'),
@@ -256,5 +256,5 @@ test('any run fits its screen, and counts the warnings and gaps that it leaves o
     expect(accounted('  warning ')).toBe(warnings);
     if (verdict === 'valid') expect(accounted('  not tested gap')).toBe(gaps);
   });
-  fc.assert(fits, { numRuns: scaled(300) });
+  await fc.assert(fits, { numRuns: scaled(300) });
 });

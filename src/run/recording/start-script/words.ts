@@ -66,13 +66,11 @@ const isSecretVariable = (name: string, value: string): boolean =>
     : mayBeSecretVariable(name, value);
 
 function withMarkers(text: string, { dataFolder, temporaryFolder, listenHost }: NodeStart): string {
-  return (
-    text
-      .replaceAll(dataFolder, () => marker('DATA'))
-      .replaceAll(temporaryFolder, () => marker('TEMPORARY'))
-      // 198.18.0.1 is not a part of 198.18.0.12.
-      .replaceAll(/\d+(?:\.\d+){3}/g, (found) => (found === listenHost ? marker('HOST') : found))
-  );
+  return text
+    .replaceAll(dataFolder, () => marker('DATA'))
+    .replaceAll(temporaryFolder, () => marker('TEMPORARY'))
+    // 198.18.0.1 is not a part of 198.18.0.12.
+    .replaceAll(/\d+(?:\.\d+){3}/g, (found) => (found === listenHost ? marker('HOST') : found));
 }
 
 const wordOf = (text: string): string =>

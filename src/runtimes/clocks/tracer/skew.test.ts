@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Skew } from '../settings.ts';
 import { hostDateOf, nodeDate } from './skew.ts';
@@ -15,14 +15,14 @@ function watched(date: bigint, skew: Skew): bigint {
   return now.date + wait;
 }
 
-test('a wait ends when a clock with an offset or a strobe first shows its date', () => {
+test('a wait ends when a clock with an offset or a strobe first shows its date', async () => {
   const skews = fc.record({
     since: between(0, 500),
     rate: fc.constant(0n),
     offset: between(-200, 200),
     period: between(0, 40),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(skews, between(-300, 300), (skew, distance) => {
       const date = now.date + distance;
       expect(hostDateOf(date, skew, now)).toBe(watched(date, skew));
@@ -30,8 +30,8 @@ test('a wait ends when a clock with an offset or a strobe first shows its date',
   );
 });
 
-test('a wait ends when a drifting clock shows its date, to 2 ns and never sooner', () => {
-  fc.assert(
+test('a wait ends when a drifting clock shows its date, to 2 ns and never sooner', async () => {
+  await fc.assert(
     fc.property(between(-(2 ** 30), 2 ** 30), between(-300, 300), (rate, distance) => {
       const skew = { since: 0n, rate, offset: 0n, period: 0n };
       const date = now.date + distance;

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { buffer } from 'node:stream/consumers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dnsResponse } from './dns.ts';
 import { OutsideNames } from './names.ts';
@@ -27,7 +27,7 @@ test('a name of many nodes gets as many addresses as fit in a datagram', () => {
   expect([responseFor(99).readUInt16BE(6), responseFor(99).length]).toEqual([30, 506]);
 });
 
-test('a damaged DNS query neither throws nor yields an unprintable name', () => {
+test('a damaged DNS query neither throws nor yields an unprintable name', async () => {
   const edits = fc.array(fc.tuple(fc.nat(query.length - 1), fc.nat(255)), { maxLength: 3 });
   const property = fc.property(edits, fc.nat(2 * query.length), (changes, length) => {
     const damaged = Buffer.from(query);
@@ -37,7 +37,7 @@ test('a damaged DNS query neither throws nor yields an unprintable name', () => 
       return ['240.0.0.1'];
     });
   });
-  fc.assert(property, { numRuns: 2000 });
+  await fc.assert(property, { numRuns: 2000 });
 });
 
 test('unknown names are recorded, and only those with a dot get a placeholder', () => {

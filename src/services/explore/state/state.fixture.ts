@@ -1,5 +1,5 @@
 /** Helpers and test cases that the tests of PostgreSQL, MariaDB and Redis share. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaled } from '../../../../test/support/size.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
@@ -45,7 +45,7 @@ export async function expectRestores(
     fc.array(write),
     fc.constantFrom('changes', 'checkpoint', 'reset', 'rollBack'),
   );
-  const property = fc.asyncProperty(fc.array(step), async (steps) => {
+  const property = fc.property(fc.array(step), async (steps) => {
     const dumps = [first];
     for (const [texts, call] of steps) {
       for (const text of texts) await sql(text).catch(() => sql('ROLLBACK'));
@@ -78,7 +78,7 @@ async function expectBookmarks(
   const writes = fc.array(write, { maxLength: 3 });
   const periods = fc.array(fc.tuple(writes, fc.boolean()), { minLength: 1, maxLength: 5 });
   const visits = fc.array(fc.tuple(fc.nat(), writes), { maxLength: 5 });
-  const property = fc.asyncProperty(periods, visits, async (earlier, later) => {
+  const property = fc.property(periods, visits, async (earlier, later) => {
     const bookmarks = new Bookmarks(state);
     const dumps = new Map([[await bookmarks.add(), await dump()]]);
     for (const [statements, isKept] of earlier) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sql } from '../action-story.fixture.ts';
 import { valuesOf } from './values.ts';
@@ -17,9 +17,9 @@ test.each([
   expect(valuesOf(sql(1, 0, text, { protocol, parameters })).rows.join(' ')).toBe(rows);
 });
 
-test('any sequence of tokens yields only pairs of strings', () => {
+test('any sequence of tokens yields only pairs of strings', async () => {
   const token = fc.constantFrom(...`INSERT VALUES WHERE IN ( ) , = a 1 $0 $9 ' " /*`.split(' '));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(token, { size: 'medium' }), (tokens) => {
       const { sent, rows, returned } = valuesOf(
         sql(1, 0, tokens.join(' '), { result: tokens.join('') }),

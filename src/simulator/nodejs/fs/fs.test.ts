@@ -79,7 +79,7 @@ let real: string;
 beforeEach(() => {
   real = realFs.mkdtempSync(join(tmpdir(), 'dsp-fs-'));
 });
-afterEach(() => realFs.rmSync(real, { recursive: true }));
+afterEach(() => realFs.rmSync(real, { recursive: true, force: true }));
 
 describe('simulated files', () => {
   property.prop([fc.array(call, { maxLength: 40 })], { numRuns: scaled(1000) })(

@@ -1,5 +1,5 @@
 /** The quick reader against the complete ones: whatever a file has, both give the same history. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaled } from '../../../../test/support/size.ts';
 import type { Entry } from '../../../core/history/entry.ts';
@@ -98,9 +98,9 @@ describe.each([
 ] as const)("%s, dsp's own: %s", (format, isOwn) => {
   const head = isOwn ? ownHeader : '';
 
-  test('both readers give the same history', () => {
+  test('both readers give the same history', async () => {
     const lines = fc.array(operations(format, isOwn), { minLength: 1, maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(lines, (written) => {
         const text = head + written.map((line, index) => line(index)).join('');
         const { history } = readQuickly(text, format);
@@ -159,9 +159,9 @@ const logLines = (usualPrefix: string) =>
 
 test.each(logPrefixes)(
   'both readers give the same history of a log with the prefix "%s"',
-  (prefix) => {
+  async (prefix) => {
     const lines = fc.array(logLines(prefix), { minLength: 6, maxLength: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(lines, (written) => {
         const first = `${prefix}:nemesis :info :start nil\n`;
         const text = first + written.map((line, index) => line(index)).join('');

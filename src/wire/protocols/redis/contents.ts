@@ -6,7 +6,12 @@ const commandMsMax = 10_000;
 
 export async function readEntries(url: string): Promise<StoredEntry[]> {
   const { Redis: Client } = await import('ioredis');
-  const options = { lazyConnect: true, retryStrategy: () => null, commandTimeout: commandMsMax };
+  const options = {
+    protocol: 2,
+    lazyConnect: true,
+    retryStrategy: () => null,
+    commandTimeout: commandMsMax,
+  } as const;
   const client = new Client(url.replace(/^valkey/, 'redis'), options).on('error', () => {});
   using _ = { [Symbol.dispose]: () => client.disconnect() };
   await client.connect();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaled } from '../../../../test/support/size.ts';
 import { redactionScope, redactor } from '../../../redaction/current.ts';
@@ -22,7 +22,7 @@ const command = fc
   .tuple(fc.constantFrom(...names), fc.array(word, { maxLength: 4 }))
   .map(([name, words]) => [name, ...words].join(' '));
 
-test('a plain command has nothing that the general rules would hide', () => {
+test('a plain command has nothing that the general rules would hide', async () => {
   const property = fc.property(command, (text) => {
     using _ = redactionScope();
     redactor().names.add(['iban']);
@@ -35,7 +35,7 @@ test('a plain command has nothing that the general rules would hide', () => {
       expect(classifyName(text).transaction).toBe(classifyCommand(text).transaction);
     });
   });
-  fc.assert(property, { numRuns: scaled(10_000) });
+  await fc.assert(property, { numRuns: scaled(10_000) });
 });
 
 test('a command stops being plain once one of its words is a known secret', () => {

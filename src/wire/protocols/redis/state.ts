@@ -38,7 +38,7 @@ export const readOrigin: ReadOrigin = async (url, needsPaths) => {
   const uptimeSeconds = Number(/^uptime_in_seconds:(\d+)/m.exec(await client.info('server'))![1]);
   if (!needsPaths) return { uptimeSeconds, paths: [] };
   const setting = async (name: string): Promise<string> =>
-    ((await client.config('GET', name)) as string[])[1] ?? '';
+    (await client.config('GET', name))[1] ?? '';
   const folder = await setting('dir');
   const paths: string[] = [];
   const dump = join(folder, await setting('dbfilename'));
@@ -52,7 +52,12 @@ export const readOrigin: ReadOrigin = async (url, needsPaths) => {
 async function connect(url: string, stack: AsyncDisposableStack): Promise<Redis> {
   const { Redis: Client } = await import('ioredis');
   // Never reconnect, because changes would be missed in between.
-  const options = { lazyConnect: true, retryStrategy: () => null, commandTimeout: statementMsMax };
+  const options = {
+    protocol: 2,
+    lazyConnect: true,
+    retryStrategy: () => null,
+    commandTimeout: statementMsMax,
+  } as const;
   const client = new Client(url.replace(/^valkey/, 'redis'), options).on('error', () => {});
   stack.defer(() => client.disconnect());
   await client.connect();
