@@ -27,7 +27,7 @@ const sourceFolder = fileURLToPath(new URL('.', import.meta.url));
 /** Unused parameters are allowed, because a replacement must keep the signature of the original. */
 const warnings = ['-Wall', '-Wextra', '-Wno-unused-parameter'];
 /** `_FORTIFY_SOURCE` is off, because its headers would define some of the replaced functions. */
-const flags = ['-std=gnu11', '-O2', '-D_GNU_SOURCE', '-U_FORTIFY_SOURCE', ...warnings];
+const flags = ['-std=gnu23', '-O2', '-D_GNU_SOURCE', '-U_FORTIFY_SOURCE', ...warnings];
 const libraryFlags = ['-shared', '-fPIC', '-fvisibility=hidden', '-pthread', '-ldl'];
 
 let sourceDigest: string | undefined;
@@ -69,7 +69,8 @@ export async function compileInto(folder: string): Promise<string> {
     const line = /^.*error.*$/m.exec(stderr)?.[0] ?? message ?? '';
     throw environmentError(
       `--runtime sim cannot compile its library for databases: ${shortened(line, 300)}`,
-      `it needs glibc 2.30 or later with its headers (libc6-dev); or ${processRuntimeHint}`,
+      'it needs a compiler for C23, such as GCC 14 or later, and glibc 2.30 or later with its ' +
+        `headers (libc6-dev); or ${processRuntimeHint}`,
     );
   };
   // Waits for both compilers even if one fails, so that none is left running.

@@ -6,7 +6,6 @@
 #include <netinet/in.h>
 #include <pthread.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 #include <sys/un.h>
@@ -20,7 +19,7 @@ enum { FOLDER_FD = 3, TURN_ENDED_FD = 4, SHARED_FD = 5 };
 enum { TASKS_MAX = 2048, FIRST_VIRTUAL_ID = 100 };
 
 typedef int64_t microseconds;
-#define NEVER INT64_MAX
+constexpr microseconds NEVER = INT64_MAX;
 
 enum task_state {
   FREE,

@@ -73,6 +73,6 @@ struct watch {
 bool is_stuck(const struct task *task, struct watch *watch);
 
 /* main.c. Both end the server and remove its folder. */
-_Noreturn void finish(void);
-_Noreturn void fail(const char *call);
+[[noreturn]] void finish(void);
+[[noreturn]] void fail(const char *call);
 void *resize(void *memory, size_t bytes);

@@ -22,7 +22,7 @@ static int remove_entry(const char *path, const struct stat *status, int type, s
   return 0;
 }
 
-static _Noreturn void clean_up_and_exit(int status) {
+[[noreturn]] static void clean_up_and_exit(int status) {
   kill_server();
   nftw(folder, remove_entry, 16, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
   exit(status);

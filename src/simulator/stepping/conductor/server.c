@@ -43,7 +43,7 @@ void configure_server(char **server_command, const char *library_path) {
   if (symlink(library, "library.so") != 0) fail("symlink");
 }
 
-static _Noreturn void become_server(void) {
+[[noreturn]] static void become_server(void) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   signal(SIGPIPE, SIG_DFL);
   setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});

@@ -16,13 +16,13 @@
 /* The C library's own function of this name. */
 #define REAL(name)                                      \
   ({                                                    \
-    static __typeof__(name) *real;                      \
+    static typeof(name) *real;                      \
     if (real == NULL) real = dlsym(RTLD_NEXT, #name);   \
     real;                                               \
   })
 
 /* The calling task. NULL outside of turns, where replacements call the real function. */
-extern __thread struct task *self __attribute__((tls_model("initial-exec")));
+extern thread_local struct task *self __attribute__((tls_model("initial-exec")));
 
 /* turns.c */
 enum wait_kind { FOR_TIME, FOR_DESCRIPTORS };
@@ -35,7 +35,7 @@ void wait_for_first_turn(struct task *task);
 void notify_conductor(void);
 sigset_t block_signals(void);
 /* Ends the run. The text continues "the server ...". */
-_Noreturn void refuse(const char *format, ...) __attribute__((format(printf, 1, 2)));
+[[noreturn]] void refuse(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 /* clocks.c */
 microseconds from_timespec(const struct timespec *time);

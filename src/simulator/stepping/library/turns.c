@@ -12,7 +12,7 @@
 #include "library.h"
 
 struct shared *shared;
-__thread struct task *self;
+thread_local struct task *self;
 
 static void wait_for_turn(void) {
   while (!atomic_exchange(&self->has_turn, 0))

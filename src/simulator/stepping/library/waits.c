@@ -13,7 +13,7 @@ static microseconds deadline_after_ms(int milliseconds) {
 
 /* A loop that polls without a timeout would never let time pass, so it is parked now and then. */
 static bool has_timed_out(microseconds deadline) {
-  static __thread unsigned polls;
+  static thread_local unsigned polls;
   if (!is_due(deadline)) return false;
   if (++polls % 1000 == 0) park(deadline_after(100), FOR_TIME);
   return true;
