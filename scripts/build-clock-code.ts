@@ -27,16 +27,19 @@ const { values, positionals } = parseArgs({
 const folder = positionals[0] ?? fileURLToPath(new URL('../src/runtimes/clocks/', import.meta.url));
 using temporary = mkdtempDisposableSync(join(tmpdir(), 'clock-code-'));
 const script = join(temporary.path, 'link.ld');
+const specs = join(temporary.path, 'specs');
 const linked = join(temporary.path, 'linked');
 
-// Without -fno-ident, the output would name the revision of Debian's gcc package.
+// Without -fno-ident, the output would name the revision of the gcc package.
 const commonFlags =
-  '-Os -Wall -Werror -fPIC -ffreestanding -nostdlib -mgeneral-regs-only -fno-stack-protector ' +
-  '-fcf-protection=none -fno-asynchronous-unwind-tables -fno-ident -Wl,--build-id=none';
+  '-std=gnu23 -Os -Wall -Werror -fPIC -ffreestanding -nostdlib -mgeneral-regs-only -fno-ident ' +
+  '-fno-stack-protector -fcf-protection=none -fno-asynchronous-unwind-tables -Wl,--build-id=none';
 
 function compile(source: string, flags: string, ...more: readonly string[]): void {
   const all = [...`${commonFlags} ${flags}`.split(' '), ...more];
-  execFileSync('gcc', [...all, join(folder, source), '-o', linked]);
+  // conda-forge's specs would write the folder of the compiler into the output, as its rpath.
+  writeFileSync(specs, execFileSync('gcc', ['-dumpspecs']));
+  execFileSync('gcc', [`-specs=${specs}`, ...all, join(folder, source), '-o', linked]);
 }
 
 const literal = (bytes: Buffer, indent: string): string =>
@@ -127,9 +130,13 @@ function versionOf(program: string): string | undefined {
   return status === 0 ? /\S+$/m.exec(stdout)?.[0] : undefined;
 }
 
+/** gcc has its own binutils, which need not be those on PATH. */
+const linker = (): string =>
+  execFileSync('gcc', ['-print-prog-name=ld'], { encoding: 'utf8' }).trim();
+
 const pins = readFileSync(new URL('../.ci/versions', import.meta.url), 'utf8');
 const { gcc_version: gcc, binutils_version: binutils } = parseEnv(pins);
-if (process.arch !== 'x64' || versionOf('gcc') !== gcc || versionOf('ld') !== binutils) {
+if (process.arch !== 'x64' || versionOf('gcc') !== gcc || versionOf(linker()) !== binutils) {
   process.stderr.write(`the clock code needs gcc ${gcc} and binutils ${binutils} on x86-64\n`);
   process.exitCode = 69;
 } else if (values.check === true) {

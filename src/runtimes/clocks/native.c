@@ -22,7 +22,7 @@ static long system_call(long number, long a, long b, long c, long d, long e, lon
 /* Node-API, whose binary interface is stable. Each function returns 0 for success. */
 int napi_get_cb_info(void *env, void *info, size_t *count, void **values, void **, void **);
 int napi_get_value_int64(void *env, void *value, long *result);
-int napi_get_value_bigint_int64(void *env, void *value, long *result, _Bool *lossless);
+int napi_get_value_bigint_int64(void *env, void *value, long *result, bool *lossless);
 int napi_get_buffer_info(void *env, void *value, long *address, size_t *length);
 int napi_create_int64(void *env, long value, void **result);
 int napi_create_function(void *env, const char *name, size_t, void *callback, void *, void **);
@@ -32,7 +32,7 @@ static void *call_from_node(void *env, void *info) {
   void *values[7], *result;
   long words[7];
   size_t count = 7;
-  _Bool lossless;
+  bool lossless;
   napi_get_cb_info(env, info, &count, values, 0, 0);
   for (size_t n = 0; n < 7; n++) {
     words[n] = 0;
@@ -56,27 +56,29 @@ enum { PRCTL = 157, PR_SET_NAME = 15, PR_SET_PTRACER = 0x59616d61, ENOEXEC = 8 }
 /* The rest of the text if it begins with the prefix. */
 static const char *after(const char *prefix, const char *text) {
   while (*prefix != 0)
-    if (*prefix++ != *text++) return 0;
+    if (*prefix++ != *text++) return nullptr;
   return text;
 }
 
-static int is_traced(void) {
+static bool is_traced(void) {
   char status[1024];
   long file = CALL(OPEN, "/proc/self/status", 0, 0);
   long length = CALL(READ, file, status, sizeof status - 1);
   CALL(CLOSE, file, 0, 0);
   status[length < 0 ? 0 : length] = 0;
   for (const char *at = status, *pid; *at != 0; at++)
-    if ((pid = after("\nTracerPid:\t", at)) != 0) return *pid != '0';
-  return 0;
+    if ((pid = after("\nTracerPid:\t", at)) != nullptr) return *pid != '0';
+  return false;
 }
 
 /* A file that the kernel cannot execute is a shell script. `command[-1]` is free. */
 static void execute(char *path, char **command, char **environment) {
   if (CALL(EXECVE, path, command, environment) != -ENOEXEC) return;
+  char *name = command[0];
   command[-1] = "/bin/sh";
   command[0] = path;
   CALL(EXECVE, command[-1], command - 1, environment);
+  command[0] = name;
 }
 
 /* As execvp(3) does. */
@@ -85,7 +87,7 @@ static void execute_on_path(char **command, char **environment) {
   for (char *at = name; *at != 0; at++)
     if (*at == '/') return execute(name, command, environment);
   const char *folders = "/bin:/usr/bin";
-  for (char **each = environment; *each != 0; each++) folders = after("PATH=", *each) ?: folders;
+  for (char **each = environment; *each != nullptr; each++) folders = after("PATH=", *each) ?: folders;
   do {
     char *end = path, *limit = path + sizeof path - 2;
     for (; *folders != 0 && *folders != ':'; folders++)
@@ -104,7 +106,7 @@ static void say(const char *text) {
 }
 
 /* The stack of a new program has the number of arguments, the arguments and the environment. */
-__attribute__((used)) static void launch(long *stack) {
+[[gnu::used]] static void launch(long *stack) {
   char **arguments = (char **)stack + 1, *name = arguments[2];
   long tracer = 0, millisecond[2] = {0, 1000000};
   for (char *digit = arguments[1]; *digit != 0; digit++) tracer = tracer * 10 + *digit - '0';

@@ -1,16 +1,15 @@
 /** Machine code of `vdso-clock.c`, written by `scripts/build-clock-code.ts`. */
 export const vdsoClockCode = {
   bytes: Buffer.from(
-    'uDdHBgCJ/0jB4CRIifpICce45AAAAA8FSIXAD4UXAQAAg/oLD4cOAQAAuCEJAACJ0dP4qAEPhPsAAABIvwEAAABw' +
-      'c2QAQVVJifJBveQAAABBVFVIjS2mDwAAU0iNdCToRIol2Q8AAE2LQghNieFBg+EBTInISMHgBUgB6EiLUAhIhdJ1' +
-      'CUyLWBhNhdt0NUyJ6A8FTGlcJOgAypo7TInKTANcJPBIweIFSAHqSIsCSSnDSItCCEn360iJwUgPrNEgSQHITInI' +
-      'SMHgBUgB6EiLUBhIhdJ0EEiLSBhMidhImUj3+agBdQ5JweEFSQHpSYtBEEkBwIoFRg8AAEE4xA+FXf///0yJwLkA' +
-      'ypo7SJlI9/lIadAANmXETAHCeQpIgcIAypo7SP/ISQECMcBJiVIIW11BXEFdwzHAw1VIifVTUUiF/3QfSIn7SIn+' +
-      'Mf/or/7//4tDCLnoAwAAMdL38YnASIlDCDHASIXtdAy4YAAAADH/SInuDwVaW13DU0iJ+zH/SIPsEEiJ5uh0/v//' +
-      'SIXbSIsEJHQDSIkDSIPEEFvD',
+    'uDdHBgCJ/0FVSMHgJEFUSIn6VUgJx7jkAAAAU0iJ8w8FSInFSIXAD4XpAAAAg/oLD4fgAAAAuCEJAAAPo9APg9IA' +
+      'AABMjQ21DwAASI10JOhIvwEAAABwc2QARYphQEyLQwhNieJBg+IBTInQSMHgBUmDfAEIAHUKSYtMARhIhcl0Mbjk' +
+      'AAAADwVIaUwk6ADKmjtMidJIA0wk8EjB4gVMAcpIKwpIichI92oISA+s0CBJAcBMidJIweIFTo0cCkmDexgAdA1I' +
+      'ichImUn3exioAXUJScHiBU8DRBEQRTphQA+Fdf///0yJwLkAypo7SJlI9/lIadAANmXESI1w/0wBwkiNigDKmjtI' +
+      'D0nwSA9JykgBM0iJSwhbSInoXUFcQV3DVUiJ9VNRSIX/dB9IiftIif4x/+jI/v//i0MIuegDAAAx0vfxicBIiUMI' +
+      'McBIhe10DLhgAAAAMf9Iie4PBVpbXcNTSIn7Mf9Ig+wQSInm6I3+//9IiwQkSIXbdANIiQNIg8QQW8M=',
     'base64',
   ),
   /** Where the functions begin, and the settings. */
-  entries: { clock_gettime: 0, gettimeofday: 313, time: 378 },
+  entries: { clock_gettime: 0, gettimeofday: 288, time: 353 },
   settings: 4096,
 } as const;

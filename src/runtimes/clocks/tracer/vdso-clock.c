@@ -30,7 +30,7 @@ __attribute__((visibility("hidden"))) volatile struct {
 } node;
 
 /* CLOCK_REALTIME, its coarse and alarm variants, CLOCK_TAI */
-static const int wall_clocks = 1 << 0 | 1 << 5 | 1 << 8 | 1 << 11;
+static constexpr int wall_clocks = 1 << 0 | 1 << 5 | 1 << 8 | 1 << 11;
 
 static inline long system_call(long number, long first, void *second) {
   long result;
