@@ -26,7 +26,20 @@ beforeAll(async () => {
   fs.symlinkSync(launcher, join(project, 'node_modules/.bin/dsp'));
   for (const service of ['github', 'gitlab'])
     await execa(process.execPath, [launcher, 'init', '--ci', service], { cwd: project });
+  shortenNight();
 });
+
+/** A search uses its whole budget, which is an hour for each shard. */
+function shortenNight(): void {
+  const hour = '--budget-seconds 3600';
+  const jobs = fs
+    .globSync(['.github/workflows/*.yml', '.gitlab*.yml', '.gitlab/**/*.yml'], { cwd: project })
+    .map((path) => join(project, path))
+    .filter((path) => fs.readFileSync(path, 'utf8').includes(hour));
+  expect(jobs).toHaveLength(services.length);
+  for (const path of jobs)
+    fs.writeFileSync(path, fs.readFileSync(path, 'utf8').replace(hour, '--budget-seconds 45'));
+}
 
 afterAll(() => fs.rmSync(folder, { recursive: true, force: true }));
 
