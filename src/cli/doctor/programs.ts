@@ -15,7 +15,7 @@ export const probeToxiproxy: DoctorProbe = async () =>
   (await programVersion('toxiproxy-server', '-version')) ?? {
     status: 'ok',
     description: 'no toxiproxy-server on PATH; dsp uses its embedded one',
-    remedy: 'for the real one, install Toxiproxy 2.12 or give --toxiproxy PATH',
+    remedy: 'for the real one, install Toxiproxy 2.13 or give --toxiproxy PATH',
   };
 
 /** Undefined only if the program is missing. One that is slow or broken is a warning. */

@@ -7,7 +7,7 @@ import type { RoleImage } from './role-image.ts';
 export const publicImages = {
   /** The base of the image that dsp builds. Any image with Node 26 works. */
   base: 'node:26.15.1-slim',
-  toxiproxy: 'ghcr.io/shopify/toxiproxy:2.12.0',
+  toxiproxy: 'ghcr.io/shopify/toxiproxy:2.13.0',
 } as const;
 
 /**
