@@ -45,8 +45,8 @@ type answer struct {
 func model(initial string) porcupine.Model {
 	return porcupine.Model{
 		Partition: byKey,
-		Init:      func() interface{} { return initial },
-		Step: func(state, input, output interface{}) (bool, interface{}) {
+		Init:      func() any { return initial },
+		Step: func(state, input, output any) (bool, any) {
 			s, op := state.(string), input.(operation)
 			switch op.F {
 			case "read":
@@ -64,8 +64,8 @@ func model(initial string) porcupine.Model {
 				return op.Unknown, s
 			}
 		},
-		Equal: func(a, b interface{}) bool { return a.(string) == b.(string) },
-		Hash: func(state interface{}) uint64 {
+		Equal: func(a, b any) bool { return a.(string) == b.(string) },
+		Hash: func(state any) uint64 {
 			h := fnv.New64a()
 			h.Write([]byte(state.(string)))
 			return h.Sum64()
@@ -76,8 +76,8 @@ func model(initial string) porcupine.Model {
 // A store of many keys as one state, as for those who cannot partition; its operations are get, put and append.
 func wholeStore(initial string) porcupine.Model {
 	return porcupine.Model{
-		Init: func() interface{} { return map[string]string{} },
-		Step: func(state, input, output interface{}) (bool, interface{}) {
+		Init: func() any { return map[string]string{} },
+		Step: func(state, input, output any) (bool, any) {
 			s, op := state.(map[string]string), input.(operation)
 			value, known := s[op.Key]
 			if !known {
@@ -92,8 +92,8 @@ func wholeStore(initial string) porcupine.Model {
 				return true, with(s, op.Key, op.A)
 			}
 		},
-		Equal: func(a, b interface{}) bool { return maps.Equal(a.(map[string]string), b.(map[string]string)) },
-		Hash: func(state interface{}) uint64 {
+		Equal: func(a, b any) bool { return maps.Equal(a.(map[string]string), b.(map[string]string)) },
+		Hash: func(state any) uint64 {
 			sum := uint64(0)
 			for key, value := range state.(map[string]string) {
 				h := fnv.New64a()

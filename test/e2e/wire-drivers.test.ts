@@ -115,7 +115,9 @@ describe.runIf(has('postgresql', 'initdb'))('PostgreSQL', () => {
   });
 
   test.runIf(has('java', 'javac') && has('java', 'mvn'))('reads JDBC', full, async () => {
-    await run('mvn -B -q org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies');
+    await run(
+      'mvn -B -q org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies',
+    );
     await expectScenario('java -XX:-UsePerfData -cp target/dependency/* Client.java');
   });
 });

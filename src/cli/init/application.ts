@@ -45,7 +45,7 @@ interface Framework {
 
 const spring = {
   mentions: /spring-boot|springframework\.boot/,
-  image: 'eclipse-temurin:21',
+  image: 'eclipse-temurin:25',
   port: 8080,
 };
 

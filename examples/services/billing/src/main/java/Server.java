@@ -19,7 +19,7 @@ public class Server {
 
   record NewInvoice(long order, int cents) {}
 
-  public static void main(String[] args) throws IOException {
+  static void main() throws IOException {
     var pool = new HikariDataSource();
     pool.setJdbcUrl(System.getenv("DATABASE_URL"));
     pool.setConnectionTimeout(1000);
@@ -57,7 +57,7 @@ public class Server {
       var id = invoices.issue(Integer.parseInt(route.group(1)), body.order(), body.cents());
       exchange.getResponseHeaders().set("Location", "/invoices/" + id);
       return 201;
-    } catch (JsonParseException error) {
+    } catch (JsonParseException _) {
       return 400;
     } catch (SQLException error) {
       System.err.println(error);
