@@ -71,14 +71,14 @@ export const stockClients = {
     servers: 'NATS with JetStream',
     ports: [4222],
     workload: 'log',
-    packages: { '@nats-io/transport-node': '3.4.0' },
+    packages: { '@nats-io/transport-node': '3.5.0' },
     settings: ['user', 'password', 'token', 'replicas'],
   },
   kafka: {
     servers: 'Kafka, with KRaft or ZooKeeper',
     ports: [9092],
     workload: 'set',
-    packages: { '@platformatic/kafka': '2.15.0' },
+    packages: { '@platformatic/kafka': '2.20.0' },
     settings: ['user', 'password', 'mechanism', 'replicas'],
   },
   zookeeper: {
