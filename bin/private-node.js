@@ -54,7 +54,7 @@ export function privateNode(majorMin) {
   if (isUsable(cached)) return cached;
   fetchBuild(build, cached);
   if (isUsable(cached)) return cached;
-  throw new Error(`${cached} does not start here; on Linux it needs glibc`);
+  throw new Error(`${cached} does not start here; on Linux it needs glibc and libatomic1`);
 }
 
 /** NaN if the program does not start. */

@@ -4,8 +4,9 @@ ARG BASE=node:26-trixie-slim
 FROM ${BASE}
 ARG PACKAGES=
 USER root
-# Separate networks need iproute2 and nftables. A base that has every package needs no mirror.
-RUN set -- iproute2 nftables ${PACKAGES} \
+# Separate networks need iproute2 and nftables, and dsp's Node needs libatomic1. A base that has every package needs
+# no mirror.
+RUN set -- iproute2 nftables libatomic1 ${PACKAGES} \
   && { dpkg --status "$@" >/dev/null 2>&1 \
     || { apt-get update \
       && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends "$@" \

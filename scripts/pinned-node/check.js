@@ -2,8 +2,8 @@
  * Makes sure that a checkout has a Node that can run dsp, after npm has installed its packages.
  *
  * The pinned Node is optional: a release may lack the build for a platform, and the Linux build
- * does not start without glibc. The Node that runs npm then takes over, if it is new enough. That
- * Node also runs this script, which therefore is plain JavaScript.
+ * does not start without glibc and libatomic. The Node that runs npm then takes over, if it is new
+ * enough. That Node also runs this script, which therefore is plain JavaScript.
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
