@@ -17,9 +17,10 @@ import { hasProgram } from '../support/needs.ts';
 const docker = await dockerForTests();
 const hasRedis = hasProgram('redis', 'redis-server');
 
-/** Makes an image of this host's server and its libraries. */
+/** Makes an image of this host's server and its libraries, with the cache that locates them. */
 const makeImage = `
-  for file in $(command -v redis-server) $(ldd $(command -v redis-server) | grep -o '/[^ ]*')
+  server=$(command -v redis-server)
+  for file in $server /etc/ld.so.cache $(ldd $server | grep -o '/[^ ]*')
   do install -D "$file" "$1/root$file"
   done
   install -d -o 999 -g 999 -m 700 "$1/root/data"
