@@ -3,9 +3,9 @@ import type { IncomingMessage } from 'node:http';
 import { pipeline, type Readable, type Transform } from 'node:stream';
 import type Zlib from 'node:zlib';
 import { constants } from 'node:zlib';
-import { zlibOf } from './zlib.ts';
+import { zlibWithoutThreads } from './zlib.ts';
 
-const zlib = zlibOf() as typeof Zlib;
+const zlib = zlibWithoutThreads() as typeof Zlib;
 
 /** A truncated body still yields the bytes that it has. */
 const lenient = { flush: constants.Z_SYNC_FLUSH, finishFlush: constants.Z_SYNC_FLUSH };

@@ -10,6 +10,7 @@ export const globalNames = [
   'console',
   'performance',
   'Date',
+  'Temporal',
   'Math',
   'AbortSignal',
   'crypto',

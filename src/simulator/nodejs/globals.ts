@@ -24,6 +24,32 @@ export function dateOf(host: NodeJsHost): DateConstructor {
   }) as unknown as DateConstructor;
 }
 
+/** `Temporal` whose `Now` reads the host's clock. */
+export function temporalOf(host: NodeJsHost): typeof Temporal {
+  const instant = (): Temporal.Instant =>
+    Temporal.Instant.fromEpochMilliseconds(Math.floor(host.wallNow()));
+  const zonedDateTimeISO = (zone: Temporal.TimeZoneLike = Temporal.Now.timeZoneId()) =>
+    instant().toZonedDateTimeISO(zone);
+  const Now = withReplaced(Temporal.Now, {
+    instant,
+    zonedDateTimeISO,
+    plainDateTimeISO: (zone) => zonedDateTimeISO(zone).toPlainDateTime(),
+    plainDateISO: (zone) => zonedDateTimeISO(zone).toPlainDate(),
+    plainTimeISO: (zone) => zonedDateTimeISO(zone).toPlainTime(),
+  });
+  return withReplaced(Temporal, { Now });
+}
+
+/** A copy of a built-in object, whose properties are not enumerable or are loaded on first use. */
+export function withReplaced<T extends object>(original: T, replacements: Partial<T>): T {
+  const properties: PropertyDescriptorMap = Object.getOwnPropertyDescriptors(original);
+  for (const [name, value] of Object.entries(replacements)) {
+    const { enumerable = false } = properties[name] ?? {};
+    properties[name] = { value, enumerable, writable: true, configurable: true };
+  }
+  return Object.defineProperties({}, properties) as T;
+}
+
 export const mathOf = ({ random }: NodeJsHost): Math =>
   Object.defineProperties(
     {},

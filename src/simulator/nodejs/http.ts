@@ -24,7 +24,9 @@ export const messageClasses = {
 
 /** Exports that programs get unchanged. */
 const passedThrough =
-  '_connectionListener IncomingMessage maxHeaderSize OutgoingMessage ServerResponse STATUS_CODES validateHeaderName validateHeaderValue';
+  '_connectionListener IncomingMessage maxHeaderSize OutgoingMessage ServerResponse STATUS_CODES ' +
+  'isValidHeaderName isValidHeaderValue validateHeaderName validateHeaderValue ' +
+  'websocketMask websocketUnmask';
 
 export function httpOf(host: NodeJsHost): SimulatedHttp & Readonly<Record<string, unknown>> {
   class Agent extends http.Agent {

@@ -11,7 +11,14 @@ import { dnsOf } from './dns.ts';
 import { fetchOf } from './fetch.ts';
 import type { ProcessOfFs } from './fs/fs.ts';
 import { fsModuleOf } from './fs/module.ts';
-import { abortSignalOf, dateOf, mathOf, simulatedNavigator, webAssemblyOf } from './globals.ts';
+import {
+  abortSignalOf,
+  dateOf,
+  mathOf,
+  simulatedNavigator,
+  temporalOf,
+  webAssemblyOf,
+} from './globals.ts';
 import type { NodeJsHost } from './host.ts';
 import { httpOf } from './http.ts';
 import { Loader } from './loader/loader.ts';
@@ -106,7 +113,7 @@ function partsOf(
       ...messages,
       ...mainThread(),
     }),
-    zlib: zlibOf,
+    zlib: () => zlibOf(host),
   };
   const globals = {
     ...timers,
@@ -116,6 +123,7 @@ function partsOf(
     process,
     console,
     Date: dateOf(host),
+    Temporal: temporalOf(host),
     Math: mathOf(host),
     AbortSignal: abortSignalOf(timers),
     crypto: crypto['webcrypto'],

@@ -9,8 +9,10 @@ import http2 from 'node:http2';
 import https from 'node:https';
 import net from 'node:net';
 import tls from 'node:tls';
+import util from 'node:util';
 import vm from 'node:vm';
 import worker from 'node:worker_threads';
+import zlib from 'node:zlib';
 `;
 
 describe('a call of what is not simulated', () => {
@@ -23,6 +25,8 @@ describe('a call of what is not simulated', () => {
     ["fetch('https://n1')", 'fetch of https://n1'],
     ["http2.connect('http://n1')", 'http2.connect'],
     ["vm.runInNewContext('1')", 'vm.runInNewContext'],
+    ['util.debounce(() => {}, 10)', 'util.debounce'],
+    ["zlib.zipFiles(['a'])", 'zlib.zipFiles'],
     ["new WebSocket('ws://n1')", 'the global WebSocket'],
     ["process.dlopen({}, 'x.node')", 'process.dlopen of the native add-on of x.node'],
     ["net.connect('/run/x.sock')", 'a Unix socket, /run/x.sock'],

@@ -6,6 +6,7 @@ import { EventEmitter } from 'node:events';
 import https from 'node:https';
 import { createRequire } from 'node:module';
 import { Duplex } from 'node:stream';
+import { withReplaced } from './globals.ts';
 import type { NodeJsHost } from './host.ts';
 import { refusal, refusing } from './refusing.ts';
 
@@ -15,7 +16,7 @@ const realRequire = createRequire(import.meta.url);
 const pureModules: ReadonlySet<string> = new Set(
   `assert assert/strict async_hooks buffer constants diagnostics_channel events path path/posix
   path/win32 punycode querystring readline readline/promises stream stream/consumers stream/promises
-  string_decoder sys url util util/types _http_common _http_incoming _http_outgoing _stream_duplex
+  string_decoder url util/types _http_common _http_incoming _http_outgoing _stream_duplex
   _stream_passthrough _stream_readable _stream_transform _stream_writable`.split(/\s+/),
 );
 
@@ -76,10 +77,18 @@ export function notSimulated(host: NodeJsHost, name: string): object {
   if (names !== undefined)
     return Object.fromEntries(names.map((each) => [each, refusal(host, `${name}.${each}`)]));
   const real = realRequire(`node:${name}`) as object;
+  if (name === 'util' || name === 'sys') return utilOf(host, real);
   if (pureModules.has(name)) return real;
   if (name === 'cluster') return clusterOf(host);
   return { ...refusing(host, name, real, pureExports[name]), ...substitutes[name]?.(host) };
 }
+
+/** `node:util` only computes, except for two functions that start real timers. */
+const utilOf = (host: NodeJsHost, real: object): object =>
+  withReplaced(real, {
+    debounce: refusal(host, 'util.debounce'),
+    throttle: refusal(host, 'util.throttle'),
+  });
 
 /** `node:cluster`: each node is a primary that cannot fork, even if dsp itself is a worker. */
 const clusterOf = (host: NodeJsHost): object =>

@@ -4,6 +4,8 @@
  */
 import { Duplex } from 'node:stream';
 import zlib from 'node:zlib';
+import type { NodeJsHost } from './host.ts';
+import { refusal } from './refusing.ts';
 import { codedError } from './system-error.ts';
 
 type Callback = (error: Error | null, result?: Buffer) => void;
@@ -21,7 +23,15 @@ type ZlibStream = { readonly _handle: Handle | null };
 /** The names of the stream classes, such as `Gzip`. Each has a factory, such as `createGzip`. */
 const classes = Object.keys(zlib).filter((name) => Object.hasOwn(zlib, `create${name}`));
 
-export function zlibOf(): object {
+/** Zip archives are refused, because they read real files and use the thread pool. */
+export function zlibOf(host: NodeJsHost): object {
+  const refused = Object.keys(zlib)
+    .filter((name) => /Zip|^zip/.test(name))
+    .map((name) => [name, refusal(host, `zlib.${name}`)] as const);
+  return { ...zlibWithoutThreads(), ...Object.fromEntries(refused) };
+}
+
+export function zlibWithoutThreads(): object {
   const real = zlib as unknown as Readonly<Record<string, AnyFunction>>;
   const streams = classes.flatMap((name) => [
     [name, withoutThreads(real[name]!)],

@@ -81,11 +81,17 @@ function* write(
 ): FsOperation<void> {
   const { flag = defaultFlag, mode, encoding, flush, signal } = optionsOf(options);
   const bytes = bytesOf(data, encoding);
-  yield* withFile(files, file, { flag, mode, signal, check }, function* (fd) {
+  const isOneCall = typeof file !== 'number' && flush !== true && bytes.length <= oneCallBytesMax;
+  const checkOnOpen = isOneCall && signal?.aborted !== true ? undefined : check;
+  yield* withFile(files, file, { flag, mode, signal, check: checkOnOpen }, function* (fd) {
     if (bytes.length > 0) yield* files.write(fd, bytes);
     if (flush === true) yield* files.sync(fd);
   });
+  if (isOneCall) check?.(signal);
 }
+
+/** Node.js opens, writes and closes so small a file in one call, which an abort cannot stop. */
+const oneCallBytesMax = 512 * 1024;
 
 interface CopyCall {
   readonly syscall: string;
