@@ -79,13 +79,13 @@ describe.skipIf(!hasBrowser())('the overview and the steps', () => {
     await expectInWindow(page.locator('h1'));
     await expectInWindow(page.locator('.overview'));
     expect(await panel(page, 'Promises').innerText()).toMatch(
-      /clockSkewMsMax.* not tested: no step with a wrong clock[^]*'power-loss' held/,
+      /clockSkewMsMax.* not tested: no clock-skew step was completed[^]*'power-loss' held/,
     );
     expect(await panel(page, 'Coverage').innerText()).toMatch(
       /940 left \(94 %\)[^]*--depth all[^]*votes\s+5 of 6[^]*No step covers: bad disks/,
     );
     expect(await panel(page, 'Slowest recoveries').innerText()).toMatch(
-      /kill:all\s+! 25.0 s\s+after-sync:wal\/\*\.wal\s+5.0 s[^]*the bound, 20 s/,
+      /kill:all\s+! 25.0 s\s+after-sync:wal\/\*\.wal\s+5.0 s[^]*the threshold for a warning, 20 s/,
     );
   });
 
