@@ -40,7 +40,10 @@ export function temporalOf(host: NodeJsHost): typeof Temporal {
   return withReplaced(Temporal, { Now });
 }
 
-/** A copy of a built-in object, whose properties are not enumerable or are loaded on first use. */
+/**
+ * Copies a built-in object, and replaces some of its properties. A spread would drop those that are
+ * not enumerable, and call getters.
+ */
 export function withReplaced<T extends object>(original: T, replacements: Partial<T>): T {
   const properties: PropertyDescriptorMap = Object.getOwnPropertyDescriptors(original);
   for (const [name, value] of Object.entries(replacements)) {
@@ -51,13 +54,7 @@ export function withReplaced<T extends object>(original: T, replacements: Partia
 }
 
 export const mathOf = ({ random }: NodeJsHost): Math =>
-  Object.defineProperties(
-    {},
-    {
-      ...Object.getOwnPropertyDescriptors(Math),
-      random: { value: () => fractionOf53Bits(random), writable: true, configurable: true },
-    },
-  ) as Math;
+  withReplaced(Math, { random: () => fractionOf53Bits(random) });
 
 /**
  * Combines two draws into a fraction with the full 53 bits of a double. Programs derive ids from

@@ -28,7 +28,7 @@ export async function openRedis(
   const client = new Redis({
     host: server.address.host,
     port: server.address.port,
-    // Compatible servers may lack RESP3, and its HELLO would be a request that no history has.
+    // Redis-compatible servers may not support RESP3, which ioredis uses by default.
     protocol: 2,
     lazyConnect: true,
     retryStrategy: null,

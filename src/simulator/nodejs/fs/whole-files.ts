@@ -82,6 +82,7 @@ function* write(
   const { flag = defaultFlag, mode, encoding, flush, signal } = optionsOf(options);
   const bytes = bytesOf(data, encoding);
   const isOneCall = typeof file !== 'number' && flush !== true && bytes.length <= oneCallBytesMax;
+  // Only a signal that was already aborted keeps such a call from starting.
   const checkOnOpen = isOneCall && signal?.aborted !== true ? undefined : check;
   yield* withFile(files, file, { flag, mode, signal, check: checkOnOpen }, function* (fd) {
     if (bytes.length > 0) yield* files.write(fd, bytes);
@@ -90,7 +91,7 @@ function* write(
   if (isOneCall) check?.(signal);
 }
 
-/** Node.js opens, writes and closes so small a file in one call, which an abort cannot stop. */
+/** Up to this size, Node.js opens, writes and closes a file in one call that cannot be aborted. */
 const oneCallBytesMax = 512 * 1024;
 
 interface CopyCall {
