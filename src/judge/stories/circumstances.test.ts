@@ -54,12 +54,12 @@ describe('the headline of a violation says', () => {
   test('which other fault was active, or a cut that leaves all nodes connected', () => {
     const kill = during('kill', { target: 'minority' }, { after: { n1: 'dead' } });
     expect(withCircumstances(stale(2), { history: kill, nodes }).findings[0]!.summary).toBe(
-      'a stale read (at n4, during kill minority)',
+      'a stale read (at n4, during kill of n1)',
     );
     const cut = [linkName({ from: n1, to: n2 })];
     const oneLink = during('partition', { shape: 'one-link' }, { cut });
     expect(withCircumstances(stale(2), { history: oneLink, nodes }).findings[0]!.summary).toBe(
-      'a stale read (at n4, during partition one-link)',
+      'a stale read (at n4, during partition of n1→n2)',
     );
   });
 

@@ -5,6 +5,7 @@
 import { headlineLengthMax } from '../../core/text/sentences.ts';
 import { type FaultImpact, faultImpactsIn } from '../../../checkers/availability/disturbances.ts';
 import { actionFindings } from '../../core/findings/sequence.ts';
+import { effectsIn } from '../../core/faults/fault-effect.ts';
 import { sidesText } from '../../core/faults/fault-aim.ts';
 import { eachEntry, type HistoryEntries, marksIn } from '../../core/history/entry-columns.ts';
 import { type Entry, isClient } from '../../core/history/entry.ts';
@@ -115,16 +116,28 @@ export function completionOfInvocation(invoke: Entry, history: HistoryEntries): 
 }
 
 /**
- * `partition n2 n4 | n1 n3 n5` if the partition separates groups of nodes, otherwise the fault's
- * own name. A history that is checked without its run's folder has no nodes.
+ * Names a fault by what it hit: `clock skew of n5`, or `partition n2 n4 | n1 n3 n5`. Without such
+ * evidence it has its own name. A history that is checked without its run's folder has no nodes.
  */
-export function faultInWords(
-  { family, what, touched, sides }: FaultImpact,
-  nodes: readonly string[],
-): string {
-  if (family !== 'partition' || touched === undefined) return what;
+export function faultInWords(fault: FaultImpact, nodes: readonly string[]): string {
+  if (fault.family === 'partition') return partitionInWords(fault, nodes);
+  const effects = effectsIn(fault.source?.start.completion?.value);
+  const targets = nodes.filter((node) => Object.hasOwn(effects, node));
+  if (targets.length === 0) return fault.what;
+  const family = fault.family.replaceAll('-', ' ').replace(/^clock$/, 'clock skew');
+  return `${family} of ${targets.join(' ')}`;
+}
+
+const namedLinksMax = 4;
+
+/** A partition that leaves no separate groups is named by its links, if they are few. */
+function partitionInWords({ what, touched, sides }: FaultImpact, nodes: readonly string[]): string {
+  if (touched === undefined) return what;
   const groups = sides ?? groupsOf(nodes, touched);
-  return groups.length < 2 ? what : `partition ${sidesText(groups)}`;
+  if (groups.length >= 2) return `partition ${sidesText(groups)}`;
+  const links = [...touched].filter((name) => name.includes('→'));
+  const isNamed = nodes.length > 0 && links.length > 0 && links.length <= namedLinksMax;
+  return isNamed ? `partition of ${links.join(' ')}` : what;
 }
 
 /**

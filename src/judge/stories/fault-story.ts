@@ -52,7 +52,7 @@ export function faultStory(
   const period =
     missed === undefined
       ? `during ${callName(observer)}`
-      : `from ${callName(missed)} to ${callName(observer)}`;
+      : `between ${callName(missed)} and ${callName(observer)}`;
   const active = started.filter((fault) => fault.toNs > fromNs);
   if (active.length === 0) {
     const last = started.reduce((a, b) => (b.toNs >= a.toNs ? b : a));
@@ -126,14 +126,14 @@ function faultName(
     const crashName = crash === 'kill' ? 'kill' : 'power loss';
     return `${crashName} of ${targets.join(' ')} ${point}${lost === undefined ? '' : ` (${lost})`}`;
   }
-  const family = fault.family.replaceAll('-', ' ').replace(/^clock$/, 'clock skew');
+  const name = faultInWords(fault, nodes);
   const loss = lossText(targets.map((target) => effects[target]));
   if (loss !== undefined) {
     // Besides the total, says which files the involved node lost or got back.
     const showsNodeEffect =
       targets.length > 1 && involved.includes(node) && effect?.includes(' file') === true;
-    return `${family} of ${targets.join(' ')} (${loss}${showsNodeEffect ? `; ${node} ${effect}` : ''})`;
+    return `${name} (${loss}${showsNodeEffect ? `; ${node} ${effect}` : ''})`;
   }
   const detail = effect === undefined ? '' : ` (${targets.length > 1 ? `${node}: ` : ''}${effect})`;
-  return `${family} of ${targets.join(' ')}${detail}`;
+  return `${name}${detail}`;
 }

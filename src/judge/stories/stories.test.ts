@@ -77,7 +77,7 @@ test('a damaged trace proves nothing about leaders', () => {
 
 test('a lost write names the power loss, as far as that is confirmed', () => {
   expect(storyWith(traceOf([]))[1]).toBe(
-    "Faults from client 1's write at n1 to client 7's read at n3: power loss of n1 n2, started 1 s after the write returned.",
+    "Faults between client 1's write at n1 and client 7's read at n3: power loss of n1 n2, started 1 s after the write returned.",
   );
   expect(storyWith(traceOf([]), 'info')[1]).toContain('power-loss majority (unconfirmed)');
   expect(storyWith(traceOf([]), 'fail')).toHaveLength(1);
@@ -113,7 +113,7 @@ test.each(['duplicated-element', 'duplicated-record', 'duplicate-id'])(
       [6, 6, 0],
     ])
       expect(storyWith(traceOf([]), 'ok', { ...stale, type, entries })[1]).toMatch(
-        /^Faults from client 1's write at n1 to client 7's read at n3: power loss of n1 n2/,
+        /^Faults between client 1's write at n1 and client 7's read at n3: power loss of n1 n2/,
       );
   },
 );
