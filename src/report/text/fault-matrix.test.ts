@@ -25,10 +25,10 @@ test('counts the steps of each role by kind of fault, and a link for the role th
     step('duplicate'),
   ];
   expect(linesOf(steps, withRoles('api', 'db'))).toEqual([
-    'steps passed | crash | power loss | pause | network | clock | disk | other',
-    'api | 2 | – | – | – | – | – | –',
-    'db | – | 1 | – | 1/2 | – | 1 | –',
-    'any role | – | – | – | – | – | – | 1',
+    'steps passed | crash | power loss | pause | network | clock | disk | restart | other',
+    'api | 1 | – | – | – | – | – | 1 | –',
+    'db | – | 1 | – | 1/2 | – | 1 | – | –',
+    'any role | – | – | – | – | – | – | – | 1',
   ]);
 });
 

@@ -13,8 +13,10 @@ const basicKinds = {
   clock: /\bclock\b/,
   disk: /\b(disk|sync|file|bit)\b/,
 };
-/** Several faults together, and what is no such fault: an action, an upgrade, a duplicate. */
-const furtherKinds = ['mixed', 'other'];
+/** `mixed` is several faults together, and `other` an action, an upgrade or a duplicate. */
+const furtherKinds = ['restart', 'mixed', 'other'];
+/** They stop the nodes gracefully, so they say nothing about a crash. */
+const gracefulSteps = new Set(['restart', 'restart-in-turn']);
 
 const rolesMax = 6;
 const noSteps = '–';
@@ -50,6 +52,7 @@ function kindOf({ id, fault, group, isScenario }: StepResult): string {
   if (isAtPoint) return /^(fail|hold)-/.test(fault) ? 'disk' : 'power loss';
   const name = id.split(':', 1)[0]!;
   if (name.includes('+')) return 'mixed';
+  if (gracefulSteps.has(name)) return 'restart';
   const [kind] = Object.entries(basicKinds).find(([, words]) => words.test(name)) ?? [];
   return kind ?? (isScenario ? 'mixed' : 'other');
 }
