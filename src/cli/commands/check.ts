@@ -23,7 +23,7 @@ import { formatChoice, standardInput } from '../../store/formats/read-history.ts
 import { type CheckRow, exitStatusOfRows } from '../../judge/check-files.ts';
 import { openJudge } from '../../judge/judge.ts';
 import { judgingSmallFilesHere } from '../../judge/small-files.ts';
-import { storyWithoutRepeats } from '../../core/findings/story-repeats.ts';
+import { isRepeat, storyWithoutRepeats } from '../../core/findings/story-repeats.ts';
 import { sentenceLines } from '../../report/text/story-lines.ts';
 import { interleavingLines } from '../../report/text/interleaving-lines.ts';
 import { headlineLines } from '../../core/findings/headline-lines.ts';
@@ -262,8 +262,11 @@ function resultLines(rows: readonly CheckRow[]): string[] {
   );
 }
 
-const findingsOf = ({ findings }: CheckRow): string[] =>
-  findings.map(({ kind, type, summary }) => `  ${kind} · ${type} · ${summary}`);
+/** The headline's finding keeps its type, by which `dsp explain` knows it. */
+const findingsOf = ({ findings, summary: headline }: CheckRow): string[] =>
+  findings.map(({ kind, type, summary }) =>
+    isRepeat(summary, headline) ? `  ${kind} · ${type}` : `  ${kind} · ${type} · ${summary}`,
+  );
 
 function verdictLabel({ verdict, kind, reason }: CheckRow): string {
   const why = kind ?? reason;
