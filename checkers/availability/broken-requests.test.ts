@@ -41,7 +41,7 @@ test.each([
   ['a read', 95, 150, { type: 'fail', error: 'read-unanswered' }],
 ])('a request without a response is broken: %s', (_, fromMs, toMs, completion) => {
   expect(summaryOf(fromMs, toMs, completion)).toBe(
-    '1 restart interrupted 1 request; of the processes, 1 ended with exit code 0 within 50 ms',
+    '1 restart interrupted 1 request; shutdowns: 1 ended with exit code 0 within 50 ms',
   );
 });
 

@@ -42,7 +42,7 @@ export function brokenRequestNotes(
     {
       type: 'broken-requests',
       kind: 'note',
-      summary: `${counted(shutdowns.length, 'restart')} interrupted ${count}${caveat}; of the processes, ${describeShutdowns(shutdowns)}`,
+      summary: `${counted(shutdowns.length, 'restart')} interrupted ${count}${caveat}; shutdowns: ${describeShutdowns(shutdowns)}`,
       entries: broken.slice(0, entriesMax).map(([invoke]) => invoke.index),
       details: { restarts: shutdowns.length, broken: broken.length, duringOtherFaults },
     },

@@ -282,7 +282,7 @@ test('says what it checked, and is unknown only if nothing else checks the workl
     ({ summary }) => summary,
   );
   expect(summaries[0]).toBe(
-    'order ends with all or none of these, once: a row in orders and a call of POST /charges at bank',
+    'each order leaves these exactly once, or nothing if it fails: a row in orders and a call of POST /charges at bank',
   );
   expect(await learned([]).grade({ isOnlyCheck: true })).toBe('unknown');
   expect(await learned([]).grade()).toBe('valid');

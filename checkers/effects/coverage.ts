@@ -15,7 +15,7 @@ export function checkedLines(judge: EffectJudge): string[] {
       )
       .map(({ location, count }) => effectPhrase(location, count));
     if (intents.withoutOptional(intents.usual).length === 0) return [];
-    return `${action} ends with all or none of these, once: ${briefList(all, effectsShownMax)}`;
+    return `each ${action} leaves these exactly once, or nothing if it fails: ${briefList(all, effectsShownMax)}`;
   });
   const ofReads = Array.from(reads.pairs, (pair) => pair.replace(' ', ' shows the last '));
   return [...ofWrites, ...ofReads];
@@ -44,7 +44,7 @@ export function untestedLines({ usual, occasional, judged, lastCensus }: EffectJ
     partial.length > 0 &&
       `whether ${names([...new Set(partial)])} is missing: dsp saw only a part of that traffic`,
     ...occasionalLines(occasional),
-    'changes that carry no id, such as a count that grows by 1: they need an invariant',
+    "changes without an action's id, such as an increment: they need an invariant",
     ...(lastCensus.blindSpots ?? []),
     lastCensus.problem !== undefined && `the effects of the last actions: ${lastCensus.problem}`,
   ];

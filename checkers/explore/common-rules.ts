@@ -83,7 +83,7 @@ export function findBrokenChecks(
         violationIf(isFinal),
         'broken-check',
         name,
-        `${name} fails ${when}: ${problem.startsWith('fails: ') ? problem.slice('fails: '.length) : `it ${problem}`}`,
+        `${checkInWords(name)} fails ${when}: ${problem.startsWith('fails: ') ? problem.slice('fails: '.length) : `it ${problem}`}`,
       ),
     );
   const assertions = subject.requests.flatMap(({ id }, actor) => {
@@ -101,6 +101,10 @@ export function findBrokenChecks(
   });
   return [...checks, ...assertions];
 }
+
+/** `once.pay fails` would read as a failure of the action. */
+const checkInWords = (name: string): string =>
+  name.startsWith('once.') ? `the check ${name}` : name;
 
 /** For a trial that differs from its references only in bookkeeping data. */
 export function findIncidentalChange({ changed, when }: TrialEvidence): Ruling | undefined {

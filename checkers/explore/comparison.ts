@@ -68,7 +68,7 @@ export function comparisonTable(
   ];
   const orders = [names, names.toReversed()].map((order) => order.join(', then '));
   return {
-    columns: [heading, ...(isPair ? orders : ['nothing', 'once'])],
+    columns: [heading, ...(isPair ? orders : ['if not sent', 'if sent once'])],
     rows: rows.map(({ label, cells }) => ({
       label,
       cells: excerpts(cells, cellLengthMax),

@@ -53,7 +53,7 @@ function withLostWrites(
 export function lostWriteFinding({ write, read, misses }: LostWrite, keyCount: number): Finding {
   const ofKey = write.key === undefined ? '' : ` of key ${write.key}`;
   const delay = durationText(read.operation.callNs - write.operation.returnNs);
-  const summary = `lost write${ofKey}: client ${read.operation.process} read ${truncatedJson(read.value)}, ${delay} after ${truncatedJson(write.value)} was acknowledged`;
+  const summary = `lost write${ofKey}: client ${read.operation.process} read ${truncatedJson(read.value)}, ${delay} after the write of ${truncatedJson(write.value)} was acknowledged`;
   const nodes = [...new Set(misses.flatMap(({ node }) => node ?? []))].toSorted();
   const where = nodes.length === 0 ? '' : ` at ${nodes.join(', ')}`;
   const others = keyCount > 1 ? `; ${counted(keyCount, 'key')} lost a write` : '';

@@ -25,7 +25,9 @@ describe('a write is lost', () => {
       registers,
       [write('x', 1), caughtUp(), endsWith(null)].flat(),
     );
-    expect(result.summary).toMatch(/^lost write of key x: client 1 read null, .* after 1 was ack/);
+    expect(result.summary).toMatch(
+      /^lost write of key x: client 1 read null, .* after the write of 1 was ack/,
+    );
     expect(result.findings).toMatchObject([
       { title: 'lost write', entries: [9, 0], details: { blocked: 9, smallest: true } },
     ]);

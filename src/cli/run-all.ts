@@ -141,16 +141,13 @@ function printResult(
       ? { 'made twice': 'the same history and traces, byte for byte' }
       : {}),
     ...(verdict === 'invalid' && commandLoadOf(plan) === undefined
-      ? {
-          [modeTraitsOf(plan).isExhaustive ? 'make test' : 'shrink']:
-            `${shrinkCommand(result.folder)}${binFlagOf(plan)}`,
-        }
+      ? { shrink: `${shrinkCommand(result.folder)}${binFlagOf(plan)}` }
       : {}),
     // A valid run can fail by its warnings. One random run shows too few of a bug's fingerprints.
     ...(hasFailed &&
     (verdict === 'invalid' || verdict === 'valid') &&
     modeTraitsOf(plan).isExhaustive
-      ? { accept: acceptCommand(result.folder, policy?.path) }
+      ? { 'mark known': acceptCommand(result.folder, policy?.path) }
       : {}),
   };
   const text =

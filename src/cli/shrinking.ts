@@ -95,7 +95,7 @@ export async function shrinkRecorded(
   if (commandLoadOf(whole.plan) !== undefined)
     throw usageError(
       'a sweep of your own commands cannot be shrunk, because dsp does not choose their requests',
-      "the result's `try step` repeats only the step that failed",
+      "the result's `loop step` repeats only the step that failed",
     );
   const { budgetSeconds = budgetSecondsOf(whole.plan.runtime) } = requested;
   const closingSeconds = Math.min(budgetSeconds * closing.share, closing.secondsMax);

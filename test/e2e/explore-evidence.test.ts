@@ -119,7 +119,7 @@ describe.runIf(hasDatabases() && hasNetworks)('dsp explore', { timeout: 600_000 
     select(['both']);
     project.write('old.txt', 'invalid explore lost-update events.hits');
     const explore = 'explore --only both+both --known old.txt';
-    await run(0, /accept +npx dsp (.*)/.exec(await run(1, explore))![1]!);
+    await run(0, /mark known +npx dsp (.*)/.exec(await run(1, explore))![1]!);
     expect(readFileSync(join(project.folder, 'old.txt'), 'utf8')).toMatch(
       /hits: by both;.*\n\n# both and both .* was lost\n.* lost-update events.views: by both;.*\n$/,
     );

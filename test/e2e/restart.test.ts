@@ -34,7 +34,7 @@ test('a server that drains ends by itself, breaks no request and loses nothing',
   const { stdout, verdict } = await simulated('drain');
   expect(verdict, verdict.summary).toMatchObject({ verdict: 'valid' });
   expect(stdout).toMatch(
-    /\d restarts interrupted no request; of the processes, \d ended with exit code 0 within \d+ ms/,
+    /\d restarts interrupted no request; shutdowns: \d ended with exit code 0 within \d+ ms/,
   );
 });
 
@@ -42,9 +42,7 @@ test('a server that drops acknowledged work is invalid, and dsp check counts the
   const { stdout, verdict } = await simulated('drop');
   expect(verdict).toMatchObject({ verdict: 'invalid', kind: 'safety' });
   const [note] =
-    /\d restarts interrupted \d+ requests; of the processes, \d ended with exit code 3/.exec(
-      stdout,
-    ) ?? [];
+    /\d restarts interrupted \d+ requests; shutdowns: \d ended with exit code 3/.exec(stdout) ?? [];
   expect(note, stdout).toBeDefined();
   expect((await dsp(`check ${join(out, 'latest')}`)).stdout).toContain(note);
 });

@@ -34,7 +34,7 @@ async function run(command: string, status: number, cwd = '.'): Promise<string> 
 }
 
 const tryStepIn = (stdout: string): string =>
-  /try step +npx dsp (.*)/.exec(stdout)![1]!.replaceAll("'", '');
+  /loop step +npx dsp (.*)/.exec(stdout)![1]!.replaceAll("'", '');
 
 test('a pass says in every output how often it tried, and needs all its clusters', async () => {
   const stdout = await run(`${simulated} --only kill:leader --tries 5`, 0);

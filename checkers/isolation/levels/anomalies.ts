@@ -42,7 +42,7 @@ export const cycleTitles: Readonly<Record<(typeof cycleNames)[number], string>> 
 export const cycleMeanings: Readonly<Record<(typeof cycleNames)[number], string>> = {
   G0: 'writes overwrite one another in a cycle',
   G1c: 'information flows in a cycle',
-  'G-single-item': 'a transaction saw a state that lacks what it must have seen (read skew)',
+  'G-single-item': 'a transaction missed a write that it must have seen (read skew)',
   'G-nonadjacent-item': 'no snapshots explain what was read',
   'G2-item': 'transactions each missed what another wrote (write skew)',
 };

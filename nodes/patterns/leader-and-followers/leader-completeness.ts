@@ -90,7 +90,7 @@ function sampledMarks(
   if (mark === undefined) return undefined;
   return {
     summary:
-      "this check may miss a leader's last commits, because it polls the status; to see each, map the event high-water-mark-moved in the system's `logs`",
+      "leaders-hold-committed-entries may miss a leader's last commits, because it only polls the status; map the log line of a commit to the event high-water-mark-moved (docs/guides/events.md)",
     events: [mark, candidacy],
   };
 }

@@ -65,7 +65,7 @@ function tooEarly(
   const lastedMs = (event.timeNs - last.timeNs) / nsPerMs;
   if (lastedMs >= durationMs * shareMin) return undefined;
   return violated(
-    `lease ${lease} with token ${token} was revoked ${Math.round(lastedMs)} ms after its last renewal, and lasts ${durationMs} ms`,
+    `lease ${lease} with token ${token} was revoked only ${Math.round(lastedMs)} ms after its last renewal, although its TTL is ${durationMs} ms`,
     [last, event],
   );
 }

@@ -53,7 +53,7 @@ test.each([{}, { resets: [reset(6)] }])('no fault was active if none had occurre
 
 test.each([
   [{ resets: [reset(4.5)] }, 'Meanwhile the simulator reset a connection n2 → n1.'],
-  [{ slowShare: 0.149 }, 'the simulator delayed 15 % of all messages'],
+  [{ slowShare: 0.149 }, 'the simulator made 15 % of all messages'],
 ])('what the simulator injected is a fault (%#)', (injected, words) => {
   expect(storyWith(injected)).toContain(words);
   expect(storyWith(injected)).not.toMatch(noFault);

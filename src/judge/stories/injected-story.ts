@@ -85,5 +85,5 @@ export const delayStory = ({ slowShare }: BackgroundFaults): string[] =>
   slowShare === 0
     ? []
     : [
-        `Throughout, the simulator delayed ${Number((100 * slowShare).toPrecision(2))} % of all messages up to tenfold.`,
+        `Throughout, the simulator made ${Number((100 * slowShare).toPrecision(2))} % of all messages up to ten times slower.`,
       ];

@@ -35,7 +35,7 @@ export function findingCommands(
   if (drawn) return { [runLabel(plan)]: drawn };
   const step = stepCommand(verdict.sweep, finding);
   if (step === undefined || step === verdict.replay) return whole;
-  return { 'try step': step, ...whole };
+  return { 'loop step': step, ...whole };
 }
 
 /**

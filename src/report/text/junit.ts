@@ -173,7 +173,7 @@ function caseOfStep(
     ...base,
     outcome: 'failure',
     message: withoutFloods(failing[0]?.findings[0]?.summary ?? verdict.summary),
-    text: `try step: ${row.replay ?? verdict.replay}`,
+    text: `loop step: ${row.replay ?? verdict.replay}`,
   };
 }
 

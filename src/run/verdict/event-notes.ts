@@ -26,7 +26,7 @@ export function eventNotes(marks: readonly Entry[]): Finding[] {
 
 export function unreachedEventNotes(missing: readonly string[]): Finding[] {
   if (missing.length === 0) return [];
-  const advice = "lower the system's thresholds, or run longer";
+  const advice = 'configure the system to do that sooner, or run longer';
   const summary = `the run never reached ${listed(missing)}; ${advice}`;
   return [noteAbout(eventNotReached, summary, missing)];
 }

@@ -149,8 +149,8 @@ export const methodLimitsOf = ({ preemptions }: ExploreSettings): string[] => [
   `races that need more than --preemptions ${preemptions}`,
   'crashes of databases',
   'wrong rows that the service repairs within seconds',
-  'stored times that follow the clock',
-  'leaked transactions that other work ends during a race or a slow response',
+  'timestamp columns',
+  'leaked transactions that other requests close during a race or a slow response',
 ];
 
 /** What this run has not tested because of its service or its workload, each as a phrase. */

@@ -145,5 +145,6 @@ function unjudgedRow(verdict: VerdictFile): Row | undefined {
   const partly = invariantsWith(verdict, 'partly judged').map((name) => `${name} (in part)`);
   const names = [...invariantsWith(verdict, 'undecided', 'not judged'), ...partly];
   if (names.length === 0) return undefined;
-  return ['not judged', `${quantity(names.length, 'invariant')}: ${names.join(', ')}`];
+  const count = quantity(names.length, 'invariant');
+  return ['not judged', `${count} (too little evidence): ${names.join(', ')}`];
 }

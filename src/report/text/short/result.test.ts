@@ -94,7 +94,7 @@ describe('a pass', () => {
         skipped    118 steps (too deep)
         test more  --depth all runs 118 more steps
         1 check passed · seed 42
-        terms      dsp explain NAME
+        explain    dsp explain NAME
         details    dsp show results/run
         report     results/run/report.html"
     `);
@@ -157,7 +157,7 @@ describe('a failure', () => {
         1 of 1 check failed · 3 operations · 2 faults · seed 42
         open       dsp open results/run
         try again  dsp test --seed 42
-        terms      dsp explain NAME
+        explain    dsp explain NAME
         details    dsp show results/run
         report     results/run/report.html"
     `);
@@ -242,7 +242,7 @@ test('any run fits its screen, and counts the warnings and gaps that it leaves o
         ...times(counts.others, (i) => note(i % 2 === 0 ? 'assumed' : 'remark', text)),
       ],
     });
-    const lines = shortResult(run, plain, { accept: 'dsp known results/run' }, columns);
+    const lines = shortResult(run, plain, { 'mark known': 'dsp known results/run' }, columns);
     expect(lines.length).toBeLessThanOrEqual(verdict === 'valid' ? 20 : 40);
     expect(lines.filter((line) => widthOf(line) > columns)).toEqual([]);
     const rows = lines

@@ -181,7 +181,7 @@ function commandBlocks(run: JudgedRun, more: Fields, layout: Layout): Block[] {
     ...Object.entries(more).map(essential),
     repeat ? essential(repeat) : [],
     ...alternatives.map((row) => layout.command(row, ranks.spare)),
-    layout.command(['terms', `${program} explain NAME`], ranks.spare),
+    layout.command(['explain', `${program} explain NAME`], ranks.spare),
     essential(['details', onFolder('show')]),
     essential(['report', join(folder, runFiles.report)]),
   ];

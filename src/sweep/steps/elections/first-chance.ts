@@ -29,7 +29,7 @@ export const longerLog = electionScenario({
     const outcome = await offerElection(stage, minority, leader);
     if (stranded < strandedWrites.min)
       throw new Unreached(`${first.node} took ${counted(stranded, 'write')} once it was cut off`);
-    return `${first.node} was made to rejoin with ${counted(stranded, 'unacknowledged write')}, and ${outcome}`;
+    return `the old leader ${first.node} rejoined with ${counted(stranded, 'write')} that it could not commit, and ${outcome}`;
   },
 });
 
