@@ -282,7 +282,7 @@ test('says what it checked, and is unknown only if nothing else checks the workl
     ({ summary }) => summary,
   );
   expect(summaries[0]).toBe(
-    'each order leaves these exactly once, or nothing if it fails: a row in orders and a call of POST /charges at bank',
+    'each order leaves a row in orders and a call of POST /charges at bank exactly once, or nothing if it fails',
   );
   expect(await learned([]).grade({ isOnlyCheck: true })).toBe('unknown');
   expect(await learned([]).grade()).toBe('valid');

@@ -15,7 +15,7 @@ export function checkedLines(judge: EffectJudge): string[] {
       )
       .map(({ location, count }) => effectPhrase(location, count));
     if (intents.withoutOptional(intents.usual).length === 0) return [];
-    return `each ${action} leaves these exactly once, or nothing if it fails: ${briefList(all, effectsShownMax)}`;
+    return `each ${action} leaves ${briefList(all, effectsShownMax)} exactly once, or nothing if it fails`;
   });
   const ofReads = Array.from(reads.pairs, (pair) => pair.replace(' ', ' shows the last '));
   return [...ofWrites, ...ofReads];
@@ -44,7 +44,7 @@ export function untestedLines({ usual, occasional, judged, lastCensus }: EffectJ
     partial.length > 0 &&
       `whether ${names([...new Set(partial)])} is missing: dsp saw only a part of that traffic`,
     ...occasionalLines(occasional),
-    "changes without an action's id, such as an increment: they need an invariant",
+    "writes that do not store the action's id, such as an increment: add a check to `invariants`",
     ...(lastCensus.blindSpots ?? []),
     lastCensus.problem !== undefined && `the effects of the last actions: ${lastCensus.problem}`,
   ];

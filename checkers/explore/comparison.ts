@@ -68,7 +68,7 @@ export function comparisonTable(
   ];
   const orders = [names, names.toReversed()].map((order) => order.join(', then '));
   return {
-    columns: [heading, ...(isPair ? orders : ['if not sent', 'if sent once'])],
+    columns: [heading, ...(isPair ? orders : ['allowed: no request', 'allowed: one request'])],
     rows: rows.map(({ label, cells }) => ({
       label,
       cells: excerpts(cells, cellLengthMax),

@@ -90,7 +90,7 @@ function sampledMarks(
   if (mark === undefined) return undefined;
   return {
     summary:
-      "leaders-hold-committed-entries may miss a leader's last commits, because it only polls the status; map the log line of a commit to the event high-water-mark-moved (docs/guides/events.md)",
+      "leaders-hold-committed-entries is not proved, because polling the status can miss a leader's last commits; map the message that a node prints for a commit to the event high-water-mark-moved (docs/guides/events.md)",
     events: [mark, candidacy],
   };
 }

@@ -11,7 +11,7 @@ import type { Coverage, Subject } from '../model/explore.ts';
 export interface TrialComparison {
   /**
    * The headings. The trial comes first, then the references: `race`, `buy, then restock`, … for a
-   * pair, or `after the failure`, `if not sent`, `if sent once` for a failure.
+   * pair, or `after the failure`, `allowed: no request`, `allowed: one request` for a failure.
    */
   readonly columns: readonly string[];
   /** The replies, then only what differs. A label is like `products.stock (id = 7)`. */

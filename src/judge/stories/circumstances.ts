@@ -60,7 +60,7 @@ export function withCircumstances(
       )
       .map((fault) => faultInWords(fault, nodes));
     const wasWritten = (isLoss || type === 'lost-value') && !invoke.f.includes('read');
-    const readVerb = isLoss ? 'read at' : 'at';
+    const readVerb = isLoss || type === 'lost-write' ? 'read at' : 'at';
     const verb = wasWritten ? 'acknowledged by' : readVerb;
     return [
       ...(node === undefined ? [] : [`${verb} ${node}`]),

@@ -70,9 +70,7 @@ export function faultStory(
       `${name(fault)}, started ${offsetText(fault.fromNs, first.completion.timeNs)} the ${referenceName} ${endVerb}`,
   );
   const more = active.length - named.length;
-  return [
-    `Faults ${period}: ${named.join('; ')}${more > 0 ? `; ${active.length} faults in all` : ''}.`,
-  ];
+  return [`Faults ${period}: ${named.join('; ')}${more > 0 ? `; and ${more} more` : ''}.`];
 }
 
 /**

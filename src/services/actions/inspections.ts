@@ -127,7 +127,7 @@ function inspectEffects(
     return {
       ...broken,
       repeatedAction: action,
-      problem: `returns ${list(repeated)} more than once`,
+      problem: `returns the ${repeated.length === 1 ? 'id' : 'ids'} ${list(repeated)} more than once`,
     };
   if (refused.length > 0)
     return {

@@ -296,7 +296,7 @@ test('inspect names what fails, and throws for what cannot be read', async () =>
   const done = [paused.performed(await paused.send(ms))];
   script.push([500], [200, [7]], [200, [7, 7]], [500], [500], [500], [500]);
   expect(await requests.inspect(done)).toEqual({});
-  expect(await requests.inspect(done)).toEqual({ 'once.act': 'returns 7 more than once' });
+  expect(await requests.inspect(done)).toEqual({ 'once.act': 'returns the id 7 more than once' });
   await expect(requests.inspect(done)).rejects.toThrow('once.act could not be read');
 });
 
