@@ -1,17 +1,17 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="dsp" tests="27" failures="0" errors="0" time="11.883">
-  <testsuite name="replicated-log-register-partition seed sample" tests="27" failures="0" errors="0" skipped="0" time="11.883">
+<testsuites name="dsp" tests="27" failures="0" errors="0" time="13.702">
+  <testsuite name="replicated-log-register-partition seed sample" tests="27" failures="0" errors="0" skipped="0" time="13.702">
     <properties>
       <property name="verdict" value="valid"/>
       <property name="seed" value="sample"/>
       <property name="folder" value="results/sample"/>
       <property name="replay" value="npx dsp test --nodes 3 --nemesis partition --rate 40 --time-limit 8 --toxiproxy embedded --fault-seconds 1-2 --calm-seconds 1-2 --seed sample"/>
       <property name="recheck" value="npx dsp check results/sample"/>
-      <property name="dsp" value="1.2.0"/>
-      <property name="node" value="v24.21.0"/>
+      <property name="dsp" value="1.3.0"/>
+      <property name="node" value="v26.15.1"/>
       <property name="toxiproxy" value="embedded"/>
     </properties>
-    <testcase classname="replicated-log-register-partition seed sample" name="run" time="11.762"/>
+    <testcase classname="replicated-log-register-partition seed sample" name="run" time="13.025"/>
     <testcase classname="replicated-log-register-partition seed sample" name="linearizable" time="0.000"/>
     <testcase classname="replicated-log-register-partition seed sample" name="availability" time="0.000"/>
     <testcase classname="replicated-log-register-partition seed sample" name="unexpected-exits" time="0.000"/>
