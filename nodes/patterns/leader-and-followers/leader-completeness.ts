@@ -90,7 +90,7 @@ function sampledMarks(
   if (mark === undefined) return undefined;
   return {
     summary:
-      "leaders-hold-committed-entries is not proved, because polling the status can miss a leader's last commits; map the message that a node prints for a commit to the event high-water-mark-moved (docs/guides/events.md)",
+      "polling the status can miss a leader's last commits, and so a violation of leaders-hold-committed-entries; map the message that a node prints for a commit to the event high-water-mark-moved (docs/guides/events.md)",
     events: [mark, candidacy],
   };
 }

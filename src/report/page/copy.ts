@@ -36,4 +36,4 @@ export function commandRow(label: string, text: string | undefined): HTMLElement
 
 /** Only the command of a failed step has tries. */
 export const stepRow = (step: StepResult | undefined): HTMLElement | undefined =>
-  commandRow(step?.outcome === 'violation' ? 'Try step' : 'This step', step?.replay);
+  commandRow(step?.outcome === 'violation' ? 'Loop step' : 'This step', step?.replay);
