@@ -149,7 +149,7 @@ export const methodLimitsOf = ({ preemptions }: ExploreSettings): string[] => [
   `races that need more than --preemptions ${preemptions}`,
   'crashes of databases',
   'wrong rows that the service repairs within seconds',
-  'timestamp columns',
+  'timestamps taken from the clock',
   'leaked transactions that other requests close during a race or a slow response',
 ];
 
