@@ -29,7 +29,7 @@ export const longerLog = electionScenario({
     const outcome = await offerElection(stage, minority, leader);
     if (stranded < strandedWrites.min)
       throw new Unreached(`${first.node} took ${counted(stranded, 'write')} once it was cut off`);
-    return `the old leader ${first.node} rejoined with ${counted(stranded, 'write')} that it could not commit, and ${outcome}`;
+    return `${first.node}, the old leader, rejoined with ${counted(stranded, 'write')} that it could not commit, and ${outcome}`;
   },
 });
 
