@@ -11,8 +11,12 @@ export async function simulated(settings: RunTestOptions): Promise<RunVerdict> {
   return judgeSimulated(plan, await simulate(plan, definitions), definitions);
 }
 
+/** All cells take a quarter of an hour of CPU time, so the quick run has one for each value. */
 export function testSimulatedCells(share: number, shares: number): void {
-  for (const cell of cellsOf('sim', share, shares))
-    test(`${cell.title} is held by its keeper, and by no liar`, () =>
-      expectCellFilled(cell, simulated));
+  for (const cell of cellsOf('sim', share, shares)) {
+    const tags = cell.workload === cell.row.workloads[0] ? [] : ['full'];
+    test(`${cell.title} is held by its keeper, and by no liar`, { tags }, () =>
+      expectCellFilled(cell, simulated),
+    );
+  }
 }
