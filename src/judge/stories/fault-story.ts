@@ -65,10 +65,17 @@ export function faultStory(
   const first = missed ?? observer;
   const referenceName = missed?.invoke.f === observer.invoke.f ? 'first' : first.invoke.f;
   const endVerb = first.completion.type === 'ok' ? 'returned' : 'ended';
-  const named = mostVaried(active).map(
-    (fault) =>
-      `${name(fault)}, started ${offsetText(fault.fromNs, first.completion.timeNs)} the ${referenceName} ${endVerb}`,
-  );
+  const when = (timeNs: number): string =>
+    `${offsetText(timeNs, first.completion.timeNs)} the ${referenceName} ${endVerb}`;
+  const named = mostVaried(active).map((fault) => {
+    // A reset is a jump too: a clock that was behind moves forward, which can end a lease early.
+    const resetNs = fault.family === 'clock' ? fault.source?.stop?.invoke.timeNs : undefined;
+    const reset =
+      resetNs !== undefined && resetNs < toNs
+        ? `, ended by a jump to the true time ${when(resetNs)}`
+        : '';
+    return `${name(fault)}, started ${when(fault.fromNs)}${reset}`;
+  });
   const more = active.length - named.length;
   return [`Faults ${period}: ${named.join('; ')}${more > 0 ? `; and ${more} more` : ''}.`];
 }

@@ -84,6 +84,35 @@ test('a lost write names the power loss, as far as that is confirmed', () => {
 });
 
 test.each([
+  [4, ', ended by a jump to the true time 3 s after the write returned.'],
+  [8, ', started 1 s after the write returned.'],
+])('the reset of a clock at second %d is told if it precedes the finding', (resetAt, ending) => {
+  const entries = (
+    [
+      [0, 1, 'invoke', 'write', 5, 'n1'],
+      [1, 1, 'ok', 'write', 5, 'n1'],
+      [2, 'nemesis:clock', 'invoke', 'start', { target: 'all' }],
+      [3, 'nemesis:clock', 'ok', 'start', { target: 'all' }],
+      [6, 7, 'invoke', 'read', null, 'n3'],
+      [7, 7, 'ok', 'read', null, 'n3'],
+      [resetAt, 'nemesis:clock', 'invoke', 'stop', null],
+      [resetAt + 1, 'nemesis:clock', 'ok', 'stop', null],
+    ] as const
+  )
+    .toSorted((left, right) => left[0] - right[0])
+    .map(
+      ([second, process, type, f, value, node], index) =>
+        ({ index, timeNs: second * 1e9, process, type, f, value, node }) as Entry,
+    );
+  const header = { format: 'dsp-history', version: 1, originNs, startedAt: '' } as const;
+  const history = { header, entries, torn: false };
+  const finding = { ...stale, entries: [entries.findIndex(({ f }) => f === 'read'), 0] };
+  const input = { history, trace: traceOf([]), nodes: nodeIds(3) };
+  const [, faults] = withStories(checkOf(finding), input).findings[0]!.story!;
+  expect(faults!.slice(-ending.length)).toBe(ending);
+});
+
+test.each([
   [{ bytesLost: 0 }, { bytesLost: 2200 }, '(lost 2,200 unsynced bytes in all)'],
   [
     { bytesLost: 2 },
