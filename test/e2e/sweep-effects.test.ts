@@ -85,7 +85,7 @@ test.runIf(hasDatabases() && hasNetworks)(
     const command = 'test --quiet --nemesis sweep --option sweep.only=calm';
     const { exitCode, stdout, stderr } = await shop.dsp(...command.split(' '));
     expect(exitCode, stderr + stdout).toBe(0);
-    expect(stdout).toMatch(/checked +bind ends with .*a row in bindings/);
+    expect(stdout).toMatch(/checked +each bind leaves .*a row in bindings.* exactly once/);
     expect(stdout).toMatch(/not tested messages and calls on api → broker/);
   },
 );
