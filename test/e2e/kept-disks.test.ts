@@ -50,7 +50,7 @@ test.runIf(hasDisks)('a run that passes counts its states, and keeps no disk', a
 
 test.runIf(hasDisks)('evidence stays readable, and secrets do not', { tags: 'full' }, async () => {
   const { exitCode, stdout } = await dsp(
-    `sweep --config test/fixtures/evidence/dsp.config.ts --seed 1 --only crash-after:fencing --out ${out}`,
+    `sweep --config test/fixtures/fencing-store/dsp.config.ts --seed 1 --only crash-after:fencing --out ${out}`,
     { DEPLOY_TOKEN: 'CANARYdeploy9x2' },
   );
   expect(exitCode, stdout).toBe(1);
