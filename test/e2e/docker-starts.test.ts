@@ -1,6 +1,8 @@
 import { rmSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { replicatedLog } from '../../nodes/replicated-log/system.ts';
+import { startContainer } from '../../src/runtimes/docker/container.ts';
 import { publicImages } from '../../src/runtimes/docker/images.ts';
 import { dockerRuntime } from '../../src/runtimes/docker/runtime.ts';
 import type { System } from '../../src/core/seams/system.ts';
@@ -55,6 +57,27 @@ describe.runIf(docker !== undefined)(
     test('an image without the program', async () => {
       await expect(start(server('no-such-program'))).rejects.toMatchObject(
         refusal(/^the container of node n\d cannot be started: .*no-such-program/),
+      );
+    });
+
+    test('the same, if the container is removed before the failure is reported', async () => {
+      // Its end is known at once, and it is gone when dsp inspects it.
+      const getContainer = (id: string) =>
+        Object.assign(docker!.getContainer(id), {
+          wait: () => Promise.resolve({ StatusCode: 127 }),
+          inspect: () => docker!.getContainer(`gone-${id}`).inspect(),
+        });
+      const starting = startContainer(Object.assign(Object.create(docker!), { getContainer }), {
+        name: basename(folder),
+        role: 'node n1',
+        image: imagesForTests['base'] ?? publicImages.base,
+        labels: {},
+        network: 'none',
+        command: ['no-such-program'],
+        output: { stdout: join(folder, 'stdout'), stderr: join(folder, 'stderr') },
+      });
+      await expect(starting).rejects.toMatchObject(
+        refusal(/^the container of node n1 cannot be started: .*no-such-program/),
       );
     });
 

@@ -42,7 +42,11 @@ export async function startContainer(
     const started = await attached.promise;
     // When a container has ended at once, testcontainers still waits a long time for its ports.
     await Promise.race([starting, started.ended]);
-    return await toRunningContainer(started);
+    return await toRunningContainer(started).catch(async (error: unknown) => {
+      // Testcontainers removes a container that did not start, and only then throws the reason.
+      if (isGoneError(error)) await starting;
+      throw error;
+    });
   } catch (cause) {
     throw cannotStart(spec, cause);
   }
