@@ -14,6 +14,10 @@ makedirs(sys.argv[1], exist_ok=True); chdir(sys.argv[1])
 top, libc, far = open('.', O_RDONLY), ctypes.CDLL(None, use_errno=True), 4 << 20
 def file(name='file', flags=0): return open(name, O_RDWR | O_CREAT | flags)
 def unnamed(): t = open('.', O_RDWR | O_TMPFILE); write(t, b'new'); return t
+def pwrite_dsync(fd, data, offset):
+    # A Python that was built for an old C library has no RWF_DSYNC, which is 2.
+    class Vector(ctypes.Structure): _fields_ = [('base', ctypes.c_char_p), ('size', ctypes.c_size_t)]
+    assert libc.pwritev2(fd, ctypes.byref(Vector(data, len(data))), 1, ctypes.c_long(offset), 2) == len(data)
 def name(t): link(f'/proc/self/fd/{t}', 'named', dst_dir_fd=top)
 def error(call, *args):
     try: call(*args)
@@ -48,7 +52,7 @@ const cases: readonly Case[] = [
   [bothEnds('O_DSYNC'), 'ends()', 'old new'],
   [bothEnds('O_SYNC'), 'ends()', 'old new'],
   [`${bothEnds('O_DSYNC')}; fdatasync(f)`, 'ends()', 'new new'],
-  [`pwrite(f, b'new', 0); pwritev(f, [b'new'], far, RWF_DSYNC)`, 'ends()', 'old new'],
+  [`pwrite(f, b'new', 0); pwrite_dsync(f, b'new', far)`, 'ends()', 'old new'],
   [`pwrite(f, b'new', 0); pwrite(file(flags=O_DSYNC), b'x', 9)`, 'ends()', 'new old'],
   [`pwrite(file(flags=O_DSYNC), b'new ' * (far // 4 + 1), 0)`, 'ends()', 'new new'],
   [
