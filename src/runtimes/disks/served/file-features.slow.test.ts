@@ -14,10 +14,6 @@ makedirs(sys.argv[1], exist_ok=True); chdir(sys.argv[1])
 top, libc, far = open('.', O_RDONLY), ctypes.CDLL(None, use_errno=True), 4 << 20
 def file(name='file', flags=0): return open(name, O_RDWR | O_CREAT | flags)
 def unnamed(): t = open('.', O_RDWR | O_TMPFILE); write(t, b'new'); return t
-def pwrite_dsync(fd, data, offset):
-    # A Python that was built for an old C library has no RWF_DSYNC, which is 2.
-    class Vector(ctypes.Structure): _fields_ = [('base', ctypes.c_char_p), ('size', ctypes.c_size_t)]
-    assert libc.pwritev2(fd, ctypes.byref(Vector(data, len(data))), 1, ctypes.c_long(offset), 2) == len(data)
 def name(t): link(f'/proc/self/fd/{t}', 'named', dst_dir_fd=top)
 def error(call, *args):
     try: call(*args)
@@ -25,6 +21,14 @@ def error(call, *args):
 def xattrs(path='file'): return ' '.join(f'{n}={getxattr(path, n).decode()}' for n in sorted(listxattr(path)))
 def ends(): return (pread(file(), 3, 0) + b' ' + pread(file(), 3, far)).decode()
 def named(): return pread(file('named'), 3, 0).decode() if path.exists('named') else 'missing'
+# Builds of Python for an old C library lack os.RWF_DSYNC, so this calls pwritev2 directly.
+RWF_DSYNC = 2
+class Iovec(ctypes.Structure):
+    _fields_ = [('base', ctypes.c_char_p), ('size', ctypes.c_size_t)]
+def pwrite_dsync(fd, data, offset):
+    iovec = Iovec(data, len(data))
+    written = libc.pwritev2(fd, ctypes.byref(iovec), 1, ctypes.c_long(offset), RWF_DSYNC)
+    assert written == len(data)
 `;
 const setUp = `f = file(); pwrite(f, b'old', 0); pwrite(f, b'old', far); setxattr(f, 'user.a', b'old'); fsync(f); fsync(top)`;
 
