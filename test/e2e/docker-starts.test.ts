@@ -60,14 +60,15 @@ describe.runIf(docker !== undefined)(
       );
     });
 
-    test('the same, if the container is removed before the failure is reported', async () => {
-      // Its end is known at once, and it is gone when dsp inspects it.
+    test('an image without the program, whose container is removed first', async () => {
+      // Forces the race: dsp sees the container exit before its start fails, and then gets a 404.
       const getContainer = (id: string) =>
         Object.assign(docker!.getContainer(id), {
           wait: () => Promise.resolve({ StatusCode: 127 }),
           inspect: () => docker!.getContainer(`gone-${id}`).inspect(),
         });
-      const starting = startContainer(Object.assign(Object.create(docker!), { getContainer }), {
+      const racingDocker = Object.assign(Object.create(docker!), { getContainer });
+      const starting = startContainer(racingDocker, {
         name: basename(folder),
         role: 'node n1',
         image: imagesForTests['base'] ?? publicImages.base,
