@@ -110,6 +110,7 @@ const finding = object({
   declarations: stringList.exactOptional(),
   kind: oneOf('safety', 'liveness', 'note'),
   warning: z.literal(true, 'true').exactOptional(),
+  undecided: z.literal(true, 'true').exactOptional(),
   summary: text,
   step: text.exactOptional(),
   isStepSuspected: z.literal(true, 'true').exactOptional(),

@@ -102,10 +102,12 @@ export interface Finding {
   readonly declarations?: readonly string[];
   readonly kind: InvalidKind | 'note';
   /**
-   * Marks a note as a warning: probably a bug, but no stated promise is broken. It is not a
-   * separate kind, because programs take every kind but `note` for a violation.
+   * Marks a note as a warning. It is not a separate kind, because programs take every kind but
+   * `note` for a violation.
    */
   readonly warning?: true;
+  /** Marks a warning of harm that the system may not be to blame for. The run is `unknown`. */
+  readonly undecided?: true;
   /** In a sweep, the id of the step in which it happened. */
   readonly step?: string;
   /** The families of that step's faults. The first, the most specific, ends its fingerprint. */

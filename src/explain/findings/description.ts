@@ -15,18 +15,22 @@ export interface FindingDescription {
   readonly what: string;
   /** Each of these replaces that of its group. */
   readonly effect?: keyof typeof effects;
+  /** If it can be a warning, why that does not fail the run. */
+  readonly whyWarning?: string;
   readonly next?: string;
   readonly page?: string;
 }
 
 /** Findings that come from one part of dsp, and mostly share their effect, advice and page. */
-export interface FindingGroup extends Required<Omit<FindingDescription, 'what'>> {
+export interface FindingGroup extends Required<Omit<FindingDescription, 'what' | 'whyWarning'>> {
   /** Completes "finding of …". One type may have a meaning in several groups. */
   readonly source: string;
   readonly types: Readonly<Record<string, string | FindingDescription>>;
 }
 
-export const descriptionsIn = (group: FindingGroup): [string, Required<FindingDescription>][] =>
+export type FullDescription = FindingDescription & Omit<FindingGroup, 'types'>;
+
+export const descriptionsIn = (group: FindingGroup): [string, FullDescription][] =>
   Object.entries(group.types).map(([type, own]) => [
     type,
     { ...group, ...(typeof own === 'string' ? { what: own } : own) },

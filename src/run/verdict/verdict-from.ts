@@ -7,6 +7,7 @@
 import { wholeNumberIn } from '../../../checkers/availability/marks.ts';
 import { missedFaults } from '../../core/faults/fault-effect.ts';
 import { distinctFindings } from '../../core/findings/distinct-findings.ts';
+import { verdictOf } from '../../core/findings/grades.ts';
 import {
   combine,
   severityOf,
@@ -107,7 +108,7 @@ export function verdictFrom(
     ? heldToPromises(plan, outline.marks, withFaultFamilies(blamed, outline.marks))
     : blamed;
   const { checks: concluded, ...modeFields } = judging.conclude(plan, outline, held);
-  const checks = concluded.map((check) => withFormerTitles(check, plan));
+  const checks = concluded.map((check) => withDoubts(withFormerTitles(check, plan)));
 
   // Combine the results. Operations of the warm-up, before the load, do not show that the load had
   // an effect.
@@ -139,6 +140,13 @@ export function verdictFrom(
     versions: versionsOf(phases),
     durationSeconds: { ...durationsOf(phases, lastNs), check: checkSeconds },
   };
+}
+
+/** No check passes with a finding that is undecided. */
+function withDoubts(check: CheckResult): CheckResult {
+  const doubt = check.findings.find(({ undecided }) => undecided);
+  if (doubt === undefined || check.verdict.verdict !== 'valid') return check;
+  return { ...check, verdict: verdictOf([doubt]), summary: doubt.summary };
 }
 
 const demoWarnings = ({ given }: Plan): Finding[] =>
