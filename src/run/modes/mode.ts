@@ -83,7 +83,7 @@ interface Running {
 }
 
 interface Judging {
-  /** The checkers that judge every run of this mode, whatever its workload. */
+  /** The checkers of every run of this mode, whatever its workload. The monitors are added. */
   generalCheckers(plan: Plan): readonly string[];
   /** Results that need no checker, because the load has recorded them as marks. */
   recordedChecks?(marks: readonly Entry[]): readonly CheckResult[];

@@ -11,6 +11,7 @@ import { checksNothing } from '../plan/pattern-checks.ts';
 import { testCommand } from '../plan/test-command.ts';
 import { workloadOptionsOf } from '../promises/run-promises.ts';
 import type { Mode } from './mode.ts';
+import { monitors } from './monitors.ts';
 
 export const randomMode: Mode = {
   planning: {
@@ -49,10 +50,8 @@ function generalCheckers(plan: Plan): readonly string[] {
   const rules = rulesOf(plan);
   return [
     'availability',
-    'unexpected-exits',
+    ...monitors,
     'leaks',
-    'log-patterns',
-    ...(rules.assertions ? ['assertions'] : []),
     ...(rules.calmBounds ? ['calm'] : []),
     ...(plan.invariants ?? invariantsOfBuiltIn(plan.system)),
   ];

@@ -7,6 +7,7 @@ import type { Budget, CheckerSpec } from '../../core/seams/checker.ts';
 import { ruleChecker } from '../../core/model/event-rules.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { builtIn } from '../plan/definitions.ts';
+import { monitors } from '../modes/monitors.ts';
 import { modeOf } from '../modes/registry.ts';
 
 /**
@@ -20,9 +21,9 @@ export function checkerSpecsOf(plan: Plan): readonly CheckerSpec[] {
   const checks = plan.checks ?? ownEntry(builtIn.workloads, workload)?.checks(options);
   if (checks === undefined)
     throw dataError(`the plan has no checks, and its workload ${workload} is not known`);
-  const general = modeOf(plan)
-    .judging.generalCheckers(plan)
-    .filter((name) => !checks.some(({ checker }) => checker === name));
+  const general = generalCheckersOf(plan).filter(
+    (name) => !checks.some(({ checker }) => checker === name),
+  );
   const { patternsByRole: patterns, invariants } = plan;
   const specOf = (checker: string): CheckerSpec =>
     patterns && invariants?.includes(checker) ? { checker, options: { patterns } } : { checker };
@@ -32,6 +33,10 @@ export function checkerSpecsOf(plan: Plan): readonly CheckerSpec[] {
   }));
   return [...checks, ...general.map(specOf), ...rules];
 }
+
+export const generalCheckersOf = (plan: Plan): readonly string[] => [
+  ...new Set([...modeOf(plan).judging.generalCheckers(plan), ...monitors]),
+];
 
 /** Looks up an own property only, because a damaged plan may contain any name, even `toString`. */
 const ownEntry = <T>(entries: Readonly<Record<string, T>>, name: string): T | undefined =>

@@ -9,7 +9,7 @@
 import type { Plan } from '../../core/model/plan.ts';
 import { type CheckResult, isVacuous } from '../../core/findings/verdict.ts';
 import { effectiveFaults, type RunCounts } from '../../store/verdict-file.ts';
-import { modeOf } from '../modes/registry.ts';
+import { generalCheckersOf } from './checker-specs.ts';
 import { patternsChecker } from './pattern-check.ts';
 
 export function decidingChecks(
@@ -20,7 +20,7 @@ export function decidingChecks(
   if (plan.schedule !== undefined && tookEffect(counts))
     return checks.filter((check) => !isVacuous(check));
   const generalCheckers = new Set([
-    ...modeOf(plan).judging.generalCheckers(plan),
+    ...generalCheckersOf(plan),
     ...bookkeepingCheckers,
     patternsChecker,
   ]);

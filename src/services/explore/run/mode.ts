@@ -39,8 +39,8 @@ export const explorationMode: Mode = {
     },
   },
   judging: {
-    // Crashes and recovery are judged trial by trial.
-    generalCheckers: () => ['assertions'],
+    // Recovery is judged trial by trial.
+    generalCheckers: () => [],
     conclude: (_plan, outline, checks) => ({ checks, exploration: explorationOf(outline.marks) }),
     withCaseCommands: (plan, verdict) =>
       withSubjectCommands(verdict, (id) => exploreCommand(withOnlySubject(plan, id))),
