@@ -7,12 +7,10 @@
  * the history; the verdict is made from them later.
  */
 import { present } from '../core/data/present.ts';
-import { failsRead } from '../core/faults/fault-families.ts';
 import { faultTimeline } from '../core/faults/timeline.ts';
 import { isClient, type Entry } from '../core/history/entry.ts';
 import { roundsOf } from '../core/model/sweep-tries.ts';
 import { calmStep, type SweepStep } from '../core/model/sweep.ts';
-import { excusesFailedReads } from '../run/clusters/cluster-turn.ts';
 import type { ActiveRun } from '../run/phases/active-run.ts';
 import type { StepControls } from './controls.ts';
 import { JobSteps } from './job-steps.ts';
@@ -158,7 +156,6 @@ export class SweepRunner {
     const rounds = this.#rounds!;
     // It seeds the step's random choices, which must differ between rounds.
     const label = rounds.current === 1 ? id : `${id}/round ${rounds.current}`;
-    this.#state.isStepExcused = failsRead(step.name) && excusesFailedReads(this.#run.plan);
     this.#state.note('sweep-step', {
       ...step.name,
       ...present({ after: this.#subject.lastingStep }),

@@ -11,8 +11,6 @@ export class SweepState {
   isUsable = true;
   /** The time limit has shortened the current step. */
   isCutOff = false;
-  /** A loss in the current step would break no promise. */
-  isStepExcused = false;
   /** The load cannot run on this cluster again. */
   isSpent = false;
   /** Absent unless a fresh cluster may take over. */
@@ -64,7 +62,7 @@ export class SweepState {
   needsFreshCluster(): boolean {
     if (this.turn === undefined || this.has('mistake') || this.secondsLeft <= 0) return false;
     if (this.isSpent && this.mayContinue()) return true;
-    if (!this.#run.resolved.sweep!.keepsGoing) return this.isStepExcused && this.has('violation');
+    if (!this.#run.resolved.sweep!.keepsGoing) return false;
     return !this.mayContinue() || this.turn.isSpoiled;
   }
 

@@ -18,10 +18,6 @@ import { replacesClusters } from '../../core/model/mode-traits.ts';
 /** One kind of violation may replace this many clusters, and one more for every `perSteps`. */
 const replacements = { atFirst: 2, perSteps: 10 };
 
-/** A loss after a failed read then only warns, so the sweep must go on without that cluster. */
-export const excusesFailedReads = (plan: Plan): boolean =>
-  startsUsersCluster(plan) && !plan.promises!.values.survives?.includes('io-error');
-
 export const startsUsersCluster = ({ promises, roles }: Plan): boolean =>
   promises !== undefined && !roles?.some(({ external }) => external);
 

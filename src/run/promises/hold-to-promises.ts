@@ -1,19 +1,17 @@
 /** Relates the violations of a run to its promises: which one each breaks, and which break none. */
 import { present } from '../../core/data/present.ts';
-import { failsRead } from '../../core/faults/fault-families.ts';
+import { verdictOf } from '../../core/findings/grades.ts';
 import { firstWitnessOf } from '../../core/findings/revealing-entry.ts';
 import { unfinishedCheck } from '../../core/findings/unfinished-check.ts';
 import {
   combine,
-  invalid,
   unknown,
   valid,
   type CheckResult,
   type Finding,
-  type InvalidKind,
 } from '../../core/findings/verdict.ts';
 import { isNemesis, type Entry } from '../../core/history/entry.ts';
-import { stepSpans, type StepSpan } from '../../core/history/sweep-spans.ts';
+import { stepSpans } from '../../core/history/sweep-spans.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import type { Violation } from '../../core/promises/definition.ts';
 import { isLoss } from '../../core/promises/losses.ts';
@@ -39,18 +37,12 @@ export function heldToPromises(
   );
   const spans = stepSpans(marks);
   const violations = violationsIn({ plan, marks, spans, checks });
-  const needsFailedRead = followsFailedRead(
-    violations.map(({ finding }) => finding),
-    spans,
-  );
   const firstFault = marks.find(({ process }) => isNemesis(process))?.index ?? Infinity;
   const judge = (violation: Violation): Finding => {
     const { finding } = violation;
     const followsFault = (firstWitnessOf(finding) ?? 0) > firstFault;
     const allowing = isLoss(finding) && followsFault && promiseAllowing(violation, promises);
     if (allowing) return allowedLoss(finding, allowing);
-    if (!values.survives?.includes('io-error') && needsFailedRead(finding))
-      return failedReadWarning(finding);
     return { ...finding, ...blameFor(violation, promises) };
   };
   const judged = new Map(violations.map((violation) => [violation.finding, judge(violation)]));
@@ -95,30 +87,6 @@ function blameFor(
   return { promise: name, ...present({ weaker }) };
 }
 
-/**
- * A node that takes a failed `stat` for a missing file loses many keys, and some are read only in
- * later steps. So once such a step has shown a loss, it explains the loss of what was written
- * before its end.
- */
-function followsFailedRead(
-  violations: readonly Finding[],
-  spans: readonly StepSpan[],
-): (finding: Finding) => boolean {
-  const isDamage = ({ kind, type }: Finding): boolean =>
-    kind === 'safety' || type === 'not-converged';
-  const isShownIn = ({ id }: StepSpan, finding: Finding): boolean =>
-    finding.step === id && !finding.isStepSuspected;
-  const damaging = spans.filter(
-    (span) => failsRead(span) && violations.some((each) => isDamage(each) && isShownIn(span, each)),
-  );
-  const explains = (span: StepSpan, finding: Finding): boolean =>
-    isShownIn(span, finding) ||
-    ((firstWitnessOf(finding) ?? 0) >= span.to &&
-      (span === spans.at(-1) ||
-        (isLoss(finding) && finding.entries.some((index) => index < span.to))));
-  return (finding) => isDamage(finding) && damaging.some((span) => explains(span, finding));
-}
-
 const allowedLossType = 'allowed-loss';
 
 const allowedLoss = ({ entries }: Finding, promise: StatedPromise): Finding => ({
@@ -126,13 +94,6 @@ const allowedLoss = ({ entries }: Finding, promise: StatedPromise): Finding => (
   kind: 'note',
   summary: `acknowledged writes were lost after a fault, which ${promiseText(promise)} allows`,
   entries,
-});
-
-const failedReadWarning = (finding: Finding): Finding => ({
-  ...finding,
-  kind: 'note',
-  warning: true,
-  summary: `${finding.summary}; it follows a failed stat, open or read, so it fails the run only with promises: { survives: ['io-error'] }`,
 });
 
 /** The check's verdict follows from the violations that are left. */
@@ -143,11 +104,10 @@ function withFindings(check: CheckResult, judged: readonly Finding[]): CheckResu
   const allowed = judged.find(({ type }) => type === allowedLossType);
   const findings = judged.filter((each) => each.type !== allowedLossType || each === allowed);
   const unfinished = findings.find(({ type }) => type === unfinishedCheck);
-  const verdicts = left.map(({ kind }) => invalid(kind as InvalidKind));
   return {
     ...check,
     findings,
-    verdict: combine([...verdicts, unfinished ? unknown('budget') : valid]),
+    verdict: combine([verdictOf(findings), unfinished ? unknown('budget') : valid]),
     summary: (left[0] ?? unfinished)?.summary ?? `no promise is broken, although ${check.summary}`,
   };
 }
