@@ -36,6 +36,7 @@ import { lockFrom } from './lock/lock.ts';
 import { logPatternsFrom } from './log-patterns.ts';
 import { logFrom } from './log/log.ts';
 import { longFork } from './long-fork/long-fork.ts';
+import { loopsFrom } from './loops/checker.ts';
 import { reportingLostWrites } from './lost-writes/finding.ts';
 import { lostCommitsFrom } from './lost-writes/lost-commits.ts';
 import {
@@ -168,6 +169,7 @@ export const checkers: Readonly<Record<string, CheckerEntry>> = {
   'unhandled-errors': fixed(unhandledErrors),
   'log-patterns': { description: logPatternsFrom({}).description, make: logPatternsFrom },
   'unexpected-exits': fixed({ ...unexpectedExits, spec: { checker: 'unexpected-exits' } }),
+  loops: { description: loopsFrom({}).description, make: loopsFrom },
   leaks: fixed(leaks),
   assertions: fixed(assertions),
   commands: fixed(commands),

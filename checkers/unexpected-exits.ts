@@ -4,7 +4,7 @@
  * It reads the `node-exited` marks that the run adds to the history when it notices an exit. A
  * crash alone loses no data, so it counts as a violation of liveness; lost data and wrong results
  * are found by other checkers. An exit that a restart policy covers is a warning. A node that keeps
- * exiting is in a crash loop (`crash-loops.ts`).
+ * exiting is in a crash loop (`loops/`).
  */
 import type { Checker } from '../src/core/seams/checker.ts';
 import { fields } from '../src/core/data/fields.ts';
@@ -12,7 +12,6 @@ import { type Entry, phaseProcess } from '../src/core/history/entry.ts';
 import { marksIn } from '../src/core/history/entry-columns.ts';
 import { type Finding, invalid, valid } from '../src/core/findings/verdict.ts';
 import { counted } from './claims/shown.ts';
-import { crashLoops } from './crash-loops.ts';
 import { describeExit, isCoveredExit, jobFinished, nodeExited } from './exit-marks.ts';
 
 /** A node that exits unexpectedly has given up or crashed. Both are findings. */
@@ -20,12 +19,10 @@ export const unexpectedExits: Checker = {
   name: 'unexpected-exits',
   description: 'no node exited unless a nemesis killed it',
   check({ history }) {
-    const allMarks = marksIn(history);
-    const marks = allMarks.filter(({ process }) => process === phaseProcess);
+    const marks = marksIn(history).filter(({ process }) => process === phaseProcess);
     const findings = marks
       .filter((mark) => mark.f === nodeExited && !isCoveredExit(mark))
-      .map(toFinding)
-      .concat(crashLoops(allMarks, history));
+      .map(toFinding);
     const covered = Map.groupBy(marks.filter(isCoveredExit).map(toFinding), ({ title }) => title);
     const loadIndex = marks.find(({ f }) => f === 'load')?.index ?? Infinity;
     const lateJobs = marks.filter(({ f, index }) => f === jobFinished && index > loadIndex);

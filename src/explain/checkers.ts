@@ -72,7 +72,11 @@ export const checkerDescriptions: Readonly<Record<string, CheckerDescription>> =
   calm: { page: 'docs/reference/availability.md#a-calm-cluster' },
   'unexpected-exits': {
     ...errors,
-    what: 'no node exited unless a fault stopped it, and none is in a crash loop',
+    what: 'no node exited unless a fault stopped it',
+  },
+  loops: {
+    misses: 'crashes that are over two minutes apart, and elections over 30 seconds apart',
+    page: 'docs/reference/loops.md',
   },
   stats: {
     ...errors,

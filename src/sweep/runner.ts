@@ -14,6 +14,7 @@ import { calmStep, type SweepStep } from '../core/model/sweep.ts';
 import type { ActiveRun } from '../run/phases/active-run.ts';
 import type { StepControls } from './controls.ts';
 import { JobSteps } from './job-steps.ts';
+import { watchLoops } from './loops.ts';
 import { memoryOf } from './memory.ts';
 import { Outlook, workImpliedBy } from './outlook.ts';
 import { requireCondition } from './perform.ts';
@@ -174,6 +175,7 @@ export class SweepRunner {
       this.#controls.beginStep(attempt === 1 ? label : `${label}#${attempt}`, nemesesOf(step));
       await this.#subject.provoke(step);
       const recovery = await this.#recover(step);
+      await watchLoops(this.#run, this.#controls, this.#state);
       const isRetried = attempt < this.#attemptsOf(step) && this.#mayReachNextTime();
       if (!isRetried && this.#hasMissed()) rounds.noteMiss();
       if (isRetried) await this.#subject.beforeRetry?.();

@@ -133,26 +133,6 @@ export const clusterFindings: FindingGroup = {
     },
     'replica-stuck':
       'A replica lagged after a step and made no progress, which breaks the promise `catchUp`',
-    'snapshot-loop': {
-      what: 'A healed replica kept installing snapshots, which breaks the promise `catchUp`',
-      next: "Read the replica's log in `dsp open`, and look for the reason why it rejects the entries that follow a snapshot.",
-      page: backToNormal,
-    },
-    'election-loop': {
-      what: 'A healed cluster kept electing new leaders',
-      next: 'Read the logs of the nodes in `dsp open`, and look for the node that begins each election.',
-      page: backToNormal,
-    },
-    'restart-loop': {
-      what: 'A node of a healed cluster kept crashing, and its restart policy brought it back each time',
-      next: "Read the node's log in `dsp open`.",
-      page: backToNormal,
-    },
-    'repeating-event': {
-      what: 'A healed node kept logging a declared event far more often than in the `calm` step',
-      effect: 'warning',
-      page: backToNormal,
-    },
     'slow-failover': {
       what: "A failover took over 10 s, and over five times as long as the system's earlier ones",
       effect: 'warning',

@@ -14,6 +14,7 @@ import { lockFindings, memberFindings, watchFindings } from './coordination.ts';
 import { descriptionsIn, effects } from './description.ts';
 import { failureFindings, raceFindings, untestedFindings } from './explore.ts';
 import { cycleVariantFindings, isolationFindings } from './isolation.ts';
+import { loopFindings } from './loops.ts';
 import { eventFindings, nodeFindings } from './nodes.ts';
 import { collectionFindings, logFindings, registerFindings, snapshotFindings } from './objects.ts';
 import {
@@ -38,6 +39,7 @@ export const findingGroups = {
   names: nameFindings,
   cluster: clusterFindings,
   nodes: nodeFindings,
+  loops: loopFindings,
   commands: commandFindings,
   events: eventFindings,
   gaps: gapFindings,

@@ -8,10 +8,6 @@ export const nodeFindings: FindingGroup = {
   page: 'docs/reference/checkers.md#checkers-of-errors-and-logs',
   types: {
     'unexpected-exit': 'A node exited although no fault stopped it',
-    'crash-loop': {
-      what: 'A node exited repeatedly',
-      effect: 'graded',
-    },
     'restarted-exit': {
       what: 'A service exited unexpectedly, and its restart policy brought it back',
       effect: 'warning',

@@ -4,4 +4,9 @@
  * Each mode also judges progress, with the evidence that its load gives: `availability` has the
  * responses of clients, `commands` the exit statuses, and `explore` the trials.
  */
-export const monitors: readonly string[] = ['unexpected-exits', 'log-patterns', 'assertions'];
+export const monitors: readonly string[] = [
+  'unexpected-exits',
+  'log-patterns',
+  'assertions',
+  'loops',
+];

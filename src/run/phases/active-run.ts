@@ -1,4 +1,5 @@
 /** Connects the interpreter to a cluster's clients and nemeses, for all phases of a run. */
+import { loopOptionsOf } from '../../../checkers/loops/checker.ts';
 import { measured } from '../../../nemeses/measured.ts';
 import { isNemesis, type Entry } from '../../core/history/entry.ts';
 import { classify } from '../../core/model/error-registry.ts';
@@ -12,6 +13,7 @@ import {
   type Interpretation,
   type Interpreter,
 } from '../interpreter/interpreter.ts';
+import { LoopWatch } from '../loops/loop-watch.ts';
 import { workloadOptionsOf } from '../promises/run-promises.ts';
 import type { NodeExit } from './first-operation.ts';
 import { trackObservations, type Observations } from './observations.ts';
@@ -28,6 +30,7 @@ export interface ActiveRun extends RunContext {
   readonly observations: Observations;
   /** Makes trials: one operation of each kind, to test whether the system serves clients. */
   readonly trials: Trials;
+  readonly loops: LoopWatch;
   /** Only for an actions workload. */
   readonly actions: ActionsRun | undefined;
   /** Checks after the set-up that a service uses the databases that dsp started for it. */
@@ -55,6 +58,8 @@ export function openRun(context: RunContext, settings: ClientSettings): ActiveRu
   const history: Entry[] = [];
   const listeners: ActiveRun['listeners'] = new Set();
   if (settings.keepsHistory) listeners.add((entry) => history.push(entry));
+  const loops = new LoopWatch(cluster.clock, originNs, loopOptionsOf(plan));
+  listeners.add((entry) => loops.note(entry));
   const rules = rulesOf(plan);
   const observations = trackObservations(
     resolved.workload,
@@ -116,6 +121,7 @@ export function openRun(context: RunContext, settings: ClientSettings): ActiveRu
     clients,
     observations,
     trials: trialsOf(plan, resolved),
+    loops,
     actions,
   };
 }

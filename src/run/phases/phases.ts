@@ -13,6 +13,7 @@ import { callsBlocked } from '../../core/model/blocked-calls.ts';
 import { eventsMissed } from '../../core/model/system-events.ts';
 import { isInterruption } from '../../core/model/time-limit.ts';
 import { messagesCounted } from '../../core/seams/stdio.ts';
+import { recordElections, watchLoopsAtEnd } from '../loops/in-run.ts';
 import type { Mode } from '../modes/mode.ts';
 import { type ActiveRun, openRun } from './active-run.ts';
 import { recordAssertions } from './assertion-marks.ts';
@@ -32,7 +33,10 @@ export async function runPhases(context: RunContext, mode: Mode): Promise<void> 
 
   let deferredError: DspError | undefined;
   if (neverSettled === undefined) {
+    using _elections = mode.running.controlsCluster ? undefined : recordElections(run);
     deferredError = (await mode.running.test(run)) ?? undefined;
+    const watching = mode.running.controlsCluster ? undefined : watchLoopsAtEnd(run);
+    if (watching !== undefined) await watching;
   } else {
     // Such a cluster gets no load. It is a finding, unless the user's status code is the cause.
     if (userCode !== undefined) {

@@ -141,6 +141,7 @@ const quotingFindings = new Set([
   'log-pattern',
   'unexpected-exit',
   'crash-loop',
+  'restart-loop',
   'sanitizer-report',
   'thread-exception',
 ]);

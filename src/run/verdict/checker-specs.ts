@@ -2,6 +2,7 @@
  * Selects the checks that judge a run. Each is a spec: plain data with a checker's name and
  * options.
  */
+import { loopOptionsOf, loopsChecker } from '../../../checkers/loops/checker.ts';
 import { dataError } from '../../core/errors.ts';
 import type { Budget, CheckerSpec } from '../../core/seams/checker.ts';
 import { ruleChecker } from '../../core/model/event-rules.ts';
@@ -25,8 +26,12 @@ export function checkerSpecsOf(plan: Plan): readonly CheckerSpec[] {
     (name) => !checks.some(({ checker }) => checker === name),
   );
   const { patternsByRole: patterns, invariants } = plan;
-  const specOf = (checker: string): CheckerSpec =>
-    patterns && invariants?.includes(checker) ? { checker, options: { patterns } } : { checker };
+  const specOf = (checker: string): CheckerSpec => {
+    if (checker === loopsChecker) return { checker, options: { ...loopOptionsOf(plan) } };
+    return patterns && invariants?.includes(checker)
+      ? { checker, options: { patterns } }
+      : { checker };
+  };
   const rules = (plan.eventRules ?? []).map((rule) => ({
     checker: ruleChecker,
     options: { rule },

@@ -82,6 +82,7 @@ const reasonsMax = 2;
 const quotesLog = new Set([
   'unexpected-exit',
   'crash-loop',
+  'restart-loop',
   'log-pattern',
   'data-race',
   'sanitizer-report',

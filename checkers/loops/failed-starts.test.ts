@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { nemesis, phase, times } from './availability/history.fixture.ts';
-import { checkHistory, type RecordedEntry } from './check-history.ts';
-import { nodeExited, nodeRecovered, startFailed } from './exit-marks.ts';
-import { unexpectedExits } from './unexpected-exits.ts';
+import { nemesis, phase, times } from '../availability/history.fixture.ts';
+import { checkHistory, type RecordedEntry } from '../check-history.ts';
+import { nodeExited, nodeRecovered, startFailed } from '../exit-marks.ts';
+import { loopsFrom } from './checker.ts';
 
 const exit = { node: 'api', how: 'exit code 1', error: 'SyntaxError: bad line 7' };
 const failedStart = phase(startFailed, exit);
 const ready = phase(nodeRecovered, { node: 'api' });
 
-const check = (afterHealing: readonly RecordedEntry[], recoveredThreads = 0) =>
-  checkHistory(unexpectedExits, [
+const check = (afterHealing: readonly RecordedEntry[], recoveredThreads = 0, options = {}) =>
+  checkHistory(loopsFrom(options), [
     ...nemesis('start', 'ok'),
     ...times(3, phase(startFailed, { ...exit, error: 'the database is down' })),
     ...nemesis('stop', 'ok'),
@@ -25,10 +25,13 @@ test('a node that cannot start after healing is named with its last error', asyn
   });
 });
 
-test('a loop that clients do not notice is a warning', async () => {
+test('a loop that clients do not notice is in doubt until it has outlasted the bound', async () => {
   expect(await check(times(2, failedStart), 1)).toMatchObject({
-    verdict: { verdict: 'valid' },
-    findings: [{ type: 'crash-loop', warning: true }],
+    verdict: { verdict: 'unknown' },
+    findings: [{ type: 'crash-loop', undecided: true }],
+  });
+  expect(await check(times(2, failedStart), 1, { boundSeconds: 1e-9 })).toMatchObject({
+    verdict: { verdict: 'invalid', kind: 'liveness' },
   });
 });
 
@@ -43,5 +46,5 @@ test('crashes after each successful start are a loop only if clients do not reco
     type: 'crash-loop',
     kind: 'liveness',
   });
-  expect((await check(crashes, 1)).findings).toMatchObject([{ type: 'restarted-exit' }]);
+  expect((await check(crashes, 1)).findings).toEqual([]);
 });

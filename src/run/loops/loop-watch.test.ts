@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest';
+import {
+  crash,
+  election,
+  every,
+  fault,
+  runOf,
+  type Timed,
+} from '../../../checkers/loops/history.fixture.ts';
+import { nsPerSecond } from '../../core/time.ts';
+import { VirtualClock } from '../interpreter/virtual-clock.fixture.ts';
+import { LoopWatch } from './loop-watch.ts';
+
+/** Plays the entries, and begins to watch at the given second. */
+async function watchAt(seconds: number, entries: readonly Timed[], isEnd = false) {
+  const clock = new VirtualClock();
+  const watch = new LoopWatch(clock, clock.now(), { boundSeconds: 90, catchUp: true });
+  for (const entry of runOf(entries)) clock.after(entry.timeNs, () => watch.note(entry));
+  const watching = async () => {
+    await new Promise<void>((resolve) => void clock.after(seconds * nsPerSecond, resolve));
+    const beganNs = clock.now();
+    const violations = await watch.watch(watch.suspects({ isEnd }), new AbortController().signal);
+    return { violations, waited: (clock.now() - beganNs) / nsPerSecond };
+  };
+  return clock.until(watching());
+}
+
+const ahead = { mode: 'offset', offsetMs: 60_000 };
+const nothing = { violations: [], waited: 0 };
+
+test('what each fault explains costs no wait', async () => {
+  const steps = [5, 15, 25].flatMap((at): Timed[] => [
+    ...fault('kill', at, at + 3),
+    [at + 1, election(true)],
+    [at + 2, crash()],
+    [at + 6, election(true)],
+  ]);
+  expect(await watchAt(35, steps)).toEqual(nothing);
+});
+
+test('elections that go on during a wrong clock are watched until they are a loop', async () => {
+  const entries = [...fault('clock', 5, 17, ahead), ...every(4, [6, 500], election(true))];
+  expect((await watchAt(17.5, entries)).violations).toEqual(['election-loop']);
+});
+
+test('a burst of elections is watched only until it pauses', async () => {
+  const entries = [...fault('kill', 5, 6), ...every(1, [7, 14], election(true))];
+  expect(await watchAt(10.2, entries)).toEqual({ violations: [], waited: 5.5 });
+});
+
+test('a single crash is watched for a while, and a slow loop until it is certain', async () => {
+  const crashes = (to: number) => [...fault('kill', 5, 6), ...every(10, [16, to], crash())];
+  expect(await watchAt(18, crashes(17))).toEqual({ violations: [], waited: 38 });
+  expect((await watchAt(18, crashes(500))).violations).toEqual(['restart-loop']);
+});
+
+test('a crash loop that a clock has put off by going back is still found', async () => {
+  const early = every(10, [8, 20], crash());
+  const entries = [...fault('clock', 7, 21, ahead), ...early, ...every(10, [88, 500], crash())];
+  expect((await watchAt(22, entries)).violations).toEqual(['restart-loop']);
+});
+
+test('the end of a run watches crashes that dense faults have all explained', async () => {
+  const pauses = [5, 15, 25].flatMap((at) => fault('pause', at, at + 3));
+  const entries = [...pauses, ...every(10, [6, 500], crash())];
+  expect(await watchAt(30, entries)).toEqual(nothing);
+  expect((await watchAt(30, entries, true)).violations).toEqual(['restart-loop']);
+});
