@@ -154,6 +154,16 @@ export const exactNamesOf = ({ fingerprint, otherFaults = [] }: FailureKind): st
  */
 export function aliasesOf(kind: FailureKind): string[] {
   const { fingerprint, summary, alias, formerFingerprints } = kind;
+  // Earlier versions reported loops by other checkers.
+  if (fingerprint.startsWith('invalid loops ')) {
+    const checker = fingerprint.includes(' loops crash-loop ') ? 'unexpected-exits' : 'sweep';
+    const moved = (each: string): string => each.replace(' loops ', ` ${checker} `);
+    const former = { ...kind, fingerprint: moved(fingerprint) };
+    const broader = [former.fingerprint, ...aliasesOf(former)].map(moved);
+    return [...new Set([withoutFault(fingerprint), ...broader])].filter(
+      (each) => each !== fingerprint,
+    );
+  }
   const anyFault = withoutFault(fingerprint);
   if (anyFault !== fingerprint) return [anyFault, ...aliasesOf({ ...kind, fingerprint: anyFault })];
   if (formerFingerprints !== undefined) return [...formerFingerprints];
