@@ -1,4 +1,4 @@
-/** The `loops` checker: without a fault, nothing keeps crashing, electing or installing snapshots. */
+/** The `loops` checker: without a fault, no crashes, elections or snapshots keep repeating. */
 import { fields } from '../../src/core/data/fields.ts';
 import { gradeOf, type Grade, verdictOf } from '../../src/core/findings/grades.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';

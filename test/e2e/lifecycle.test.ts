@@ -9,7 +9,7 @@ beforeAll(() => void (out = freshFolder()));
 afterAll(() => rmSync(out, { recursive: true, force: true }));
 
 const common = '--config test/fixtures/lifecycle/dsp.config.ts --runtime sim --no-shrink --seed 1';
-const watched = /exit|crash|job|not-recovered/;
+const watched = /exit|crash|loop|job|not-recovered/;
 const faults = '--nemesis kill,pause,partition,restart --time-limit 60 --calm-seconds 5-9';
 
 /** The verdict and the findings about exits, or the error of a run that did not start. */
@@ -26,7 +26,7 @@ async function outcome(env: Record<string, string>, flags = ''): Promise<string>
 }
 
 test('a crash that the restart policy covers is a warning', async () => {
-  expect(await outcome({ API: 'crashes:50', RESTART: 'always' })).toMatch(
+  expect(await outcome({ API: 'crashes-once:50', RESTART: 'always' })).toMatch(
     /^valid .*restarted-exit$/,
   );
 });
@@ -37,7 +37,8 @@ test('without a policy it is a violation, and the service is back after healing'
 
 test.for<[Record<string, string>, RegExp, string?]>([
   [{ API: 'crashes:50', RESTART: 'on-failure:1' }, /^invalid .*restarted-exit unexpected-exit$/],
-  [{ API: 'crashes:20', RESTART: 'always' }, /^valid .*restarted-exit$/, faults],
+  [{ API: 'crashes-once:20', RESTART: 'always' }, /^valid .*restarted-exit$/, faults],
+  [{ API: 'crashes:20', RESTART: 'always' }, /^invalid .*restart-loop restarted-exit$/, faults],
   [{ API: 'breaks:50', RESTART: 'always' }, /^invalid .*not-recovered restarted-exit$/],
   [{ API: 'fails-once', RESTART: 'always' }, /^valid logged-crash restarted-exit$/],
   [{ API: 'fails', RESTART: 'always' }, /api exited during startup: exit code 2/],

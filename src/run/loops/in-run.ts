@@ -1,6 +1,7 @@
 /** What every run with a load does about loops, whatever its mode. */
 import { electionSeen, type Election } from '../../../checkers/loops/series.ts';
 import { type Entry, phaseProcess } from '../../core/history/entry.ts';
+import { modeTraitsOf } from '../../core/model/mode-traits.ts';
 import { usesEnv } from '../../core/model/roles.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
 import { pollElections } from './elections.ts';
@@ -10,7 +11,7 @@ export function recordElections(run: ActiveRun): Disposable | undefined {
   const { plan, resolved, cluster, interpreter, listeners } = run;
   const isDemo = usesEnv(resolved.system);
   // Such a run is an exact function of its seed, with which polls would interfere.
-  if (isDemo && run.isVirtual && plan.sweep === undefined) return undefined;
+  if (isDemo && run.isVirtual && modeTraitsOf(plan).hasPlannedLoad) return undefined;
   const roles = cluster.topology.roles.filter(
     ({ name, nodes, job }) =>
       !job && nodes.length > 1 && (isDemo || resolved.system.roles[name]!.reportsStatus),
