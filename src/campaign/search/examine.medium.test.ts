@@ -27,7 +27,7 @@ const needed = ['clients 1', 'setting compaction-batch-limit=1', 'fault kill'];
 
 /** `fails` gets the number of the run. */
 async function examined(fails: (run: number) => boolean, runsMax = 100): Promise<FindingGroup> {
-  const state = { runs: 1, seed: '1', isReduced: false, hasRecurred: false, command: undefined };
+  const state = { runs: 1, seed: '1', isReduced: false, command: undefined };
   const group: FindingGroup = { violations: [], isDrawn: true, draw, ...state };
   let runs = 0;
   await examine(group, {

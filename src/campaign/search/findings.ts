@@ -5,6 +5,7 @@
 import { rmSync } from 'node:fs';
 import { present } from '../../core/data/present.ts';
 import { identityOf } from '../../core/findings/distinct-findings.ts';
+import { signatureOf } from '../../core/findings/finding-title.ts';
 import { stepCommand } from '../../core/findings/sweep-table.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import type { SearchFinding } from '../../core/model/search.ts';
@@ -34,8 +35,6 @@ export interface FindingGroup {
   seed: string;
   command: string | undefined;
   isReduced: boolean;
-  /** It has failed while it was examined. */
-  hasRecurred: boolean;
   rate?: MeasuredRate;
 }
 
@@ -72,6 +71,8 @@ export class FindingGroups {
   readonly #folders = new Map<string, string>();
   /** The folders of the first round and the remaining steps, which are never removed. */
   readonly #held = new Set<string>();
+  /** By signature, the first drawn run with harm that dsp could not blame on the system. */
+  readonly #doubts = new Map<string, string>();
 
   constructor(policy: FailurePolicy | undefined) {
     this.#policy = policy;
@@ -92,7 +93,9 @@ export class FindingGroups {
     const before = [run.folder, ...this.#folders.values()];
     const command = flagCommandOf(run.verdict.replay);
     const added = this.#add(run, examined, () => ({ isDrawn: true, draw, command }));
-    const needed = new Set([...this.#folders.values(), ...this.#held]);
+    for (const finding of run.verdict.findings.filter(({ undecided }) => undecided))
+      this.#doubts.getOrInsert(signatureOf(finding), run.folder);
+    const needed = new Set([...this.folders, ...this.#held]);
     for (const folder of new Set(before).difference(needed))
       rmSync(folder, { recursive: true, force: true });
     return added;
@@ -102,8 +105,9 @@ export class FindingGroups {
     return violationsIn(run, this.#policy).some(({ key }) => this.#groups.get(key) === group);
   }
 
-  foldersOf({ violations }: FindingGroup): string[] {
-    return [...new Set(violations.map(({ key }) => this.#folders.get(key)!))];
+  /** The runs that show a finding. */
+  get folders(): string[] {
+    return [...this.#folders.values(), ...this.#doubts.values()];
   }
 
   #add(
@@ -114,7 +118,6 @@ export class FindingGroups {
     const violations = violationsIn(run, this.#policy);
     const seen = new Set(violations.flatMap(({ key }) => this.#groups.get(key) ?? []));
     if (examined === undefined) for (const group of seen) group.runs += 1;
-    else if (seen.has(examined)) examined.hasRecurred = true;
     for (const { key } of violations) {
       const group = this.#groups.get(key);
       if (group === undefined || (group === examined && group.isDrawn))
@@ -125,7 +128,7 @@ export class FindingGroups {
       ({ finding, isKnown }) => `${isKnown} ${finding.cluster} ${finding.step}`,
     );
     return Array.from(together.values(), (same) => {
-      const state = { runs: 1, seed: run.verdict.seed, isReduced: false, hasRecurred: false };
+      const state = { runs: 1, seed: run.verdict.seed, isReduced: false };
       const group = { violations: same, ...originOf(same[0]!.finding), ...state };
       for (const { key } of same) this.#groups.set(key, group);
       this.all.push(group);
@@ -133,15 +136,6 @@ export class FindingGroups {
     });
   }
 }
-
-/** Only deadlines were missed, in one drawn run, which may have asked too much of the host. */
-export const isDoubtful = ({ isDrawn, runs, hasRecurred, violations }: FindingGroup): boolean =>
-  isDrawn &&
-  runs === 1 &&
-  !hasRecurred &&
-  violations.every(
-    ({ finding, checker }) => finding.kind === 'liveness' && checker !== 'unexpected-exits',
-  );
 
 export function searchFindingOf(group: FindingGroup): SearchFinding {
   const { violations, runs, draw, isReduced, command, rate } = group;

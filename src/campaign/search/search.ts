@@ -7,7 +7,6 @@ import { messageOf } from '../../core/errors.ts';
 import { statusOf } from '../../core/findings/sweep-account.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { SearchResult } from '../../core/model/search.ts';
 import { shardOf } from '../../core/model/shard.ts';
 import { stormId } from '../../core/model/storm-mix.ts';
@@ -27,13 +26,7 @@ import { costOf } from './cost.ts';
 import { Coverage } from './coverage.ts';
 import { drawOne, drawsMix } from './draw.ts';
 import { examine } from './examine.ts';
-import {
-  type FindingGroup,
-  FindingGroups,
-  flagCommandOf,
-  isDoubtful,
-  searchFindingOf,
-} from './findings.ts';
+import { type FindingGroup, FindingGroups, flagCommandOf, searchFindingOf } from './findings.ts';
 import type { Lane } from './lanes.ts';
 import { addNight, type Nights, readNights } from './nights.ts';
 import { Problems } from './problems.ts';
@@ -151,8 +144,7 @@ export class Search {
 
   get #isOver(): boolean {
     const { all } = this.#groups;
-    const isNew = (group: FindingGroup): boolean =>
-      !group.violations[0]!.isKnown && !this.#isDoubtful(group);
+    const isNew = (group: FindingGroup): boolean => !group.violations[0]!.isKnown;
     if (all.length >= groupsMax)
       this.#problems.add(`the search ended early, at ${groupsMax} different findings`);
     return (
@@ -314,23 +306,9 @@ export class Search {
     }
   }
 
-  /** A simulation has no host that could be too slow. */
-  #isDoubtful(group: FindingGroup): boolean {
-    return isDoubtful(group) && !traitsOf(this.#first.plan.runtime).isVirtual;
-  }
-
   #finished(): FinishedSearch {
     const groups = this.#groups;
-    const certain = groups.all.filter((group) => !this.#isDoubtful(group));
-    const folders = new Set([
-      ...this.#ofSteps.map(({ folder }) => folder),
-      ...certain.flatMap((group) => groups.foldersOf(group)),
-    ]);
-    const doubts = groups.all
-      .filter((group) => this.#isDoubtful(group))
-      .map((group) => ({ group, folder: groups.foldersOf(group)[0]! }))
-      .filter(({ folder }) => !folders.has(folder))
-      .map(({ group, folder }) => doubtText(group, folder));
+    const folders = new Set([...this.#ofSteps.map(({ folder }) => folder), ...groups.folders]);
     folders.delete(this.#first.folder);
     const choices = allChoicesOf(this.#space);
     return {
@@ -340,8 +318,8 @@ export class Search {
         untested: this.#untested,
         pairs: this.#coverage.among(choices),
         nights: this.#earlier.nights + 1,
-        findings: certain.map(searchFindingOf),
-        problems: [...doubts, ...this.#problems.lines(), settingsNote(this.#space)],
+        findings: groups.all.map(searchFindingOf),
+        problems: [...this.#problems.lines(), settingsNote(this.#space)],
       },
     };
   }
@@ -357,11 +335,6 @@ const settingsNote = ({ settings }: SearchSpace): string =>
   settings.length === 0
     ? "no server setting was varied; declare some in the system's varied"
     : 'dsp cannot verify that the servers applied the drawn settings; check a new one in their logs';
-
-function doubtText({ violations, rate }: FindingGroup, folder: string): string {
-  const again = rate ? `and not in ${rate.runs} further ones` : 'with no time to run it again';
-  return `a deadline was missed in one run, ${again}: ${violations[0]!.finding.summary} (${folder})`;
-}
 
 /** Without the steps that did not reach their condition. Undefined if none of them did. */
 function testedChoices(draw: Draw, { sweep = [] }: VerdictFile): Draw | undefined {

@@ -1,6 +1,6 @@
 /**
- * What the runs of a search add to the verdict of its first round (ADR 54): their violations, and
- * the remaining steps that have passed. What they have left undone makes nothing unknown.
+ * What the runs of a search add to the verdict of its first round (ADR 54): the harm that they
+ * have seen, and the remaining steps that have passed. What they left undone makes nothing unknown.
  */
 import type { StepResult } from '../../../core/findings/sweep-table.ts';
 import { type Finding, isVacuous, isWarning } from '../../../core/findings/verdict.ts';
@@ -36,12 +36,17 @@ export function asAdditions(clusters: readonly JudgedCluster[]): JudgedCluster[]
 function asAddition({ plan, verdict }: JudgedCluster): JudgedCluster {
   const counts = searchPartOf(plan) === 'steps' && whyInconclusive(verdict) === undefined;
   const isKept = (finding: Finding): boolean =>
-    finding.kind !== 'note' || (counts && isWarning(finding) && finding.type !== 'hit-nothing');
+    isHarm(finding) || (counts && isWarning(finding) && finding.type !== 'hit-nothing');
   const isListed = ({ outcome }: StepResult, index: number): boolean =>
     outcome === 'violation' || (counts && index > 0 && ['passed', 'warning'].includes(outcome));
   const checks = verdict.checks
     .filter((check) => check.findings.some(isKept) || (counts && check.verdict.verdict === 'valid'))
-    .filter((check) => check.verdict.verdict !== 'unknown' || check.checker === sweepName)
+    .filter(
+      (check) =>
+        check.verdict.verdict !== 'unknown' ||
+        check.checker === sweepName ||
+        check.findings.some(isHarm),
+    )
     .map((check) => Object.assign({}, check, { findings: check.findings.filter(isKept) }));
   const { error: _a, errorCode: _b, errorHint: _c, sweepFacts: _d, shard: _e, ...rest } = verdict;
   const findings = verdict.findings.filter(isKept);
@@ -61,6 +66,8 @@ function asAddition({ plan, verdict }: JudgedCluster): JudgedCluster {
     },
   };
 }
+
+const isHarm = ({ kind, undecided }: Finding): boolean => kind !== 'note' || undecided === true;
 
 const depthFlag = / --option sweep\.depth=\w+/;
 
