@@ -5,7 +5,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { depositRace, judgeMarks } from '../../test/support/explored.ts';
 import { judgedRun } from '../../test/support/judged-run.ts';
 import { acceptFindings } from './accept-findings.ts';
-import { aliasesOf, failureKindsOf } from './fingerprint.ts';
+import { failureKindsOf } from './fingerprint.ts';
 import { readKnownFile } from './known-file.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { gateLines, type GateResult, openGate } from './gate.ts';
@@ -47,16 +47,6 @@ test('leaves a file alone that is not a list of fingerprints', () => {
   expect(readFileSync(path, 'utf8')).toBe('{}');
 });
 
-test('the older line of a reverted column excuses that column, and not two', () => {
-  const aliasesFor = (names: string) =>
-    aliasesOf({
-      fingerprint: 'invalid explore reverted-update users',
-      summary: `a and b both succeeded, but one of them wrote back the old value of ${names}`,
-    });
-  expect(aliasesFor('users.credit')).toEqual(['invalid explore lost-update users.credit']);
-  expect(aliasesFor('users.credit, users.name')).toEqual([]);
-});
-
 /** A run in which these requests lose an update. */
 function runOf(...requests: string[]) {
   const findings = Array.from(requests, (id) => ({
@@ -78,15 +68,16 @@ test('accepting one request hides no other', () => {
   expect(gateOf(runOf('deposit', 'refund'))).toMatchObject({ passed: false });
 });
 
-test('a line without a scope passes, is called broad, and is narrowed with its comment', () => {
+test('a line without a scope accepts nothing, is called too wide, and is narrowed with its comment', () => {
   writeFileSync(path, `# wallets\n${lost}  # ticket 7\nwarning explore partial pay\n`);
   const gate = gateOf(runOf('deposit'));
-  expect(gate).toMatchObject({ passed: true, inexact: [lost] });
-  expect(gateLines(gate).join()).toContain('dsp known narrows');
+  expect(gate).toMatchObject({ passed: false, inexact: [lost] });
+  expect(gateLines(gate).join()).toContain('dsp known replaces');
   expect(acceptFindings(runOf('deposit'), path).narrowed).toEqual([lost]);
   expect(readFileSync(path, 'utf8')).toBe(
     `# wallets\n${lost}: by deposit; acknowledged  # ticket 7\nwarning explore partial pay\n`,
   );
+  expect(gateOf(runOf('deposit')).passed).toBe(true);
   expect(gateOf(runOf('refund')).passed).toBe(false);
 });
 
@@ -95,11 +86,4 @@ test('a broad line is reported and removed also beside the exact one', () => {
   expect(gateOf(runOf('deposit')).inexact).toEqual([lost]);
   acceptFindings(runOf('deposit'), path);
   expect(readKnownFile(path)).toHaveLength(1);
-});
-
-test('a broad line is called so also when its finding is gone', () => {
-  writeFileSync(path, lost);
-  expect(gateLines(gateOf(judgedRun({ verdict: 'valid', checks: [] }).verdict)).join()).toContain(
-    'they are broad',
-  );
 });

@@ -5,15 +5,15 @@ import { decodeText } from '../core/text/decode-text.ts';
 import { quoted } from '../core/text/shell-quoting.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import {
-  aliasesOf,
   failureKindsOf,
-  hasCause,
+  mayStandFor,
+  namesOf,
   normalFingerprint,
   verdictIn,
   warningsOf,
   type FailureKind,
 } from './fingerprint.ts';
-import { readKnownFile, type KnownLine } from './known-file.ts';
+import { readKnownFile } from './known-file.ts';
 
 export const defaultKnownFile = 'known.txt';
 
@@ -24,7 +24,7 @@ export interface Acceptance {
   readonly added: readonly FailureKind[];
   /** The run's errors and unknown results. */
   readonly notAdded: readonly FailureKind[];
-  /** The broad lines that have been replaced by the findings that they excused. */
+  /** The broad lines that have been replaced by the findings that they may stand for. */
   readonly narrowed: readonly string[];
 }
 
@@ -38,14 +38,16 @@ export function acceptFindings(verdict: VerdictFile, path: string): Acceptance {
   const listed = new Set(known.flatMap(({ readings }) => readings));
   const kinds = [...failureKindsOf(verdict), ...warningsOf(verdict)];
   const { added = [], notAdded = [] } = Object.groupBy(
-    kinds.filter(({ fingerprint }) => !listed.has(fingerprint)),
+    kinds.filter((kind) => !namesOf(kind).some((name) => listed.has(name))),
     ({ fingerprint }) =>
       ['invalid', 'warning'].includes(verdictIn(fingerprint)) ? 'added' : 'notAdded',
   );
+  const names = new Set(kinds.flatMap(namesOf));
+  const acceptable = kinds.filter((kind) => !notAdded.includes(kind));
   const broad = known.filter(
     (line) =>
-      kinds.some((kind) => narrows(kind, line)) &&
-      !kinds.some(({ fingerprint }) => line.readings.includes(fingerprint)),
+      acceptable.some((kind) => mayStandFor(line.fingerprint, kind)) &&
+      !line.readings.some((reading) => names.has(reading)),
   );
   const result = { added, notAdded, narrowed: broad.map(({ fingerprint }) => fingerprint) };
   if (exists && added.length + broad.length === 0) return result;
@@ -54,7 +56,9 @@ export function acceptFindings(verdict: VerdictFile, path: string): Acceptance {
   const bytes = exists ? readFileSync(path) : Buffer.alloc(0);
   const newline = bytes.includes('\r') ? '\r\n' : '\n';
   // A narrower line takes the position and the comment of the broad one.
-  const byBroadLine = Map.groupBy(added, (kind) => broad.find((line) => narrows(kind, line)));
+  const byBroadLine = Map.groupBy(added, (kind) =>
+    broad.find((line) => mayStandFor(line.fingerprint, kind)),
+  );
   const old = decodeText(bytes)
     .split('\n')
     .flatMap((text, index) => {
@@ -75,6 +79,3 @@ export function acceptFindings(verdict: VerdictFile, path: string): Acceptance {
   }
   return result;
 }
-
-const narrows = (kind: FailureKind, { readings }: KnownLine): boolean =>
-  hasCause(kind) && aliasesOf(kind).some((alias) => readings.includes(alias));

@@ -78,7 +78,6 @@ const failureKindsSchema = z.array(
   object({
     fingerprint: text,
     summary: text,
-    alias: text.exactOptional(),
     otherFaults: stringList.exactOptional(),
     formerFingerprints: stringList.exactOptional(),
   }),

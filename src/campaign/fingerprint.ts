@@ -3,34 +3,33 @@
  * It consists of the verdict, the checker, the finding's type and its title, for example `invalid
  * linearizable not-linearizable stale read`. A finding about a service's request adds its scope:
  * `invalid explore lost-work orders: by order; missing orders; left stock; not acknowledged`.
- * Any other violation in a sweep adds the family of its fault: `[after power-loss]`.
+ * Any other violation adds its cause, if that is known: `[after power-loss]`, `[with two writers]`.
  *
- * Users keep fingerprints in `--known` files, so a form that was once printed must keep matching.
+ * A line of `--known` accepts one fingerprint. A broader line accepts nothing, because it may have
+ * been written for another bug; the gate prints what replaces it.
  */
 import { present } from '../core/data/present.ts';
 import { followsCrash } from '../core/findings/distinct-findings.ts';
-import { titleFromSummary, titleOf, unclassified } from '../core/findings/finding-title.ts';
+import { afterFault, causeOf, clusterStateTexts } from '../core/findings/finding-cause.ts';
+import { titleFromSummary, titleOf } from '../core/findings/finding-title.ts';
 import { unfinishedCheck } from '../core/findings/unfinished-check.ts';
 import { isWarning, type CheckResult, type Finding } from '../core/findings/verdict.ts';
 import { messageTitle } from '../core/text/log-message.ts';
 import { visibleLine } from '../core/text/visible-text.ts';
 import { isIgnored } from '../report/text/ignored-check.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
-import { formerContradiction } from './sweep-aliases.ts';
 
 export interface FailureKind {
   readonly fingerprint: string;
   /** One sentence about its first occurrence in the run. */
   readonly summary: string;
-  /** Its fingerprint in earlier versions, where that depends on the rest of the run. */
-  readonly alias?: string;
-  /** One for each of its finding's `formerTitles`. */
+  /** The names that earlier versions gave this very failure. */
   readonly formerFingerprints?: readonly string[];
   /** The other families of faults in its step, any of which may have been enough. */
   readonly otherFaults?: readonly string[];
 }
 
-type BriefFinding = Pick<
+export type BriefFinding = Pick<
   Finding,
   | 'type'
   | 'title'
@@ -38,9 +37,11 @@ type BriefFinding = Pick<
   | 'scope'
   | 'kind'
   | 'warning'
+  | 'undecided'
   | 'summary'
   | 'step'
   | 'faults'
+  | 'clusterState'
   | 'cluster'
 >;
 type VerdictFields = Pick<VerdictFile, 'verdict' | 'kind' | 'reason' | 'errorCode' | 'summary'>;
@@ -80,7 +81,9 @@ export function failureKindsOf(run: JudgedRun): FailureKind[] {
 export const warningsOf = ({ checks }: Pick<JudgedRun, 'checks'>): FailureKind[] =>
   distinct(
     checks.flatMap(({ checker, findings = [] }) =>
-      findings.filter(isWarning).map((each) => titledKind('warning', checker, each)),
+      findings
+        .filter((each) => isWarning(each) && !each.undecided)
+        .map((each) => titledKind('warning', checker, each)),
     ),
   );
 
@@ -94,7 +97,9 @@ function distinct(kinds: readonly FailureKind[]): FailureKind[] {
     const otherFaults = first!.otherFaults?.filter((family) =>
       later.every((kind) => kind.otherFaults?.includes(family)),
     );
-    return { ...first!, ...present({ otherFaults }) };
+    const former = [first!, ...later].flatMap((kind) => kind.formerFingerprints ?? []);
+    const formerFingerprints = former.length === 0 ? undefined : [...new Set(former)];
+    return { ...first!, ...present({ otherFaults, formerFingerprints }) };
   });
 }
 
@@ -128,70 +133,38 @@ export const isErrorFingerprint = (fingerprint: string): boolean =>
 const scopedTitleOf = (finding: Omit<BriefFinding, 'kind'>): string =>
   finding.scope === undefined ? titleOf(finding) : `${titleOf(finding)}: ${finding.scope}`;
 
-/** Whether the fingerprint names the guilty request. */
-export const hasScope = ({ fingerprint }: Pick<FailureKind, 'fingerprint'>): boolean =>
-  /^\w+ (explore|effects) .*: by .* acknowledged$/.test(fingerprint);
-
 const faultSuffix = / \[after [^\]]+\]$/;
+const stateSuffix = new RegExp(` \\[(${Object.values(clusterStateTexts).join('|')})\\]$`);
 
 export const withoutFault = (fingerprint: string): string => fingerprint.replace(faultSuffix, '');
 
-const withFault = (fingerprint: string, family: string): string =>
-  normalFingerprint(`${withoutFault(fingerprint)} [after ${family}]`);
+export const withoutCause = (fingerprint: string): string =>
+  withoutFault(fingerprint).replace(stateSuffix, '');
 
-/** Whether the fingerprint names a cause, so that a line without one is too broad for it. */
-export const hasCause = (kind: Pick<FailureKind, 'fingerprint'>): boolean =>
-  hasScope(kind) || faultSuffix.test(kind.fingerprint);
+const withCause = (fingerprint: string, cause: string | undefined): string =>
+  cause === undefined ? fingerprint : normalFingerprint(`${withoutCause(fingerprint)} [${cause}]`);
 
-/** The lines that excuse this failure, and no failure with another cause. */
-export const exactNamesOf = ({ fingerprint, otherFaults = [] }: FailureKind): string[] => [
-  fingerprint,
-  ...otherFaults.map((family) => withFault(fingerprint, family)),
-];
-
-/**
- * The broader fingerprints that earlier versions gave this failure. `--known` still accepts them.
- */
-export function aliasesOf(kind: FailureKind): string[] {
-  const { fingerprint, summary, alias, formerFingerprints } = kind;
-  // Earlier versions reported loops by other checkers.
-  if (fingerprint.startsWith('invalid loops ')) {
-    const checker = fingerprint.includes(' loops crash-loop ') ? 'unexpected-exits' : 'sweep';
-    const moved = (each: string): string => each.replace(' loops ', ` ${checker} `);
-    const former = { ...kind, fingerprint: moved(fingerprint) };
-    const broader = [former.fingerprint, ...aliasesOf(former)].map(moved);
-    return [...new Set([withoutFault(fingerprint), ...broader])].filter(
-      (each) => each !== fingerprint,
-    );
-  }
-  const anyFault = withoutFault(fingerprint);
-  if (anyFault !== fingerprint) return [anyFault, ...aliasesOf({ ...kind, fingerprint: anyFault })];
-  if (formerFingerprints !== undefined) return [...formerFingerprints];
-  if (hasScope(kind)) {
-    const broad = fingerprint.slice(0, fingerprint.lastIndexOf(': by '));
-    return [broad, ...aliasesOf({ fingerprint: broad, summary })];
-  }
-  // Earlier versions reported a crash loop only as clients that did not recover.
-  if (fingerprint.startsWith('invalid unexpected-exits crash-loop '))
-    return ['', afterCrash].map((cause) => `invalid availability not-recovered${cause}`);
-  // Earlier versions reported each reverted column as a lost update.
-  const [, reverted] = /wrote back the old value of (\S+)$/.exec(summary) ?? [];
-  if (reverted !== undefined) return [`${verdictIn(fingerprint)} explore lost-update ${reverted}`];
-  const [untitled, type = ''] = typesWithTitles.exec(fingerprint) ?? [];
-  // Without such a title, the only older form is the fingerprint without `afterCrash`.
-  if (untitled === undefined)
-    return fingerprint.endsWith(afterCrash) ? [fingerprint.slice(0, -afterCrash.length)] : [];
-  // Earlier versions gave `not-linearizable` no title, and took the others' from the summary.
-  const former = normalFingerprint(`${untitled} ${titleFromSummary(type, summary)}`);
-  if (type !== 'not-linearizable') return [former];
-  return alias === undefined ? [untitled] : [untitled, alias];
+/** The lines that excuse this failure. Only a user writes `[after any]`. */
+export function namesOf(kind: FailureKind): string[] {
+  const { fingerprint, otherFaults = [], formerFingerprints = [] } = kind;
+  if (stateSuffix.test(fingerprint)) return [fingerprint];
+  const families = [...otherFaults, 'any'];
+  const afterFaults = families.map((family) => withCause(fingerprint, afterFault(family)));
+  return [fingerprint, ...afterFaults, ...formerFingerprints];
 }
 
 /**
- * Matches a fingerprint up to its title, for the finding types whose titles have changed between
- * versions. The group is the type.
+ * Whether a line that excuses nothing may have been written for this failure: it lacks the end of
+ * the fingerprint, or takes it for a warning. A line for another fault is about another bug.
  */
-const typesWithTitles = /^invalid .+? (not-linearizable|log-pattern|unexpected-exit|leak)(?= )/;
+export function mayStandFor(line: string, { fingerprint }: FailureKind): boolean {
+  if (!['warning', verdictIn(fingerprint)].includes(verdictIn(line))) return false;
+  if (stateSuffix.test(line) || (faultSuffix.test(line) && faultSuffix.test(fingerprint)))
+    return false;
+  const symptomOf = (text: string): string => withoutCause(text).slice(verdictIn(text).length);
+  const [broad, whole] = [symptomOf(line), symptomOf(fingerprint)];
+  return whole === broad || whole.startsWith(`${broad} `) || whole.startsWith(`${broad}:`);
+}
 
 /**
  * The suffix of the fingerprint of unavailability in a run where a node crashed. It keeps that
@@ -229,13 +202,18 @@ export function kindsOfCheck(check: BriefCheck, run: Pick<JudgedRun, 'checks'>):
   )
     return [];
   const violations = findings.filter(({ kind }) => kind !== 'note');
+  const doubts = findings
+    .filter(({ undecided }) => undecided)
+    .map((finding) => titledKind('unknown', checker, finding));
+  if (isUndecided && doubts.length > 0) return doubts;
   if (verdict.verdict === 'unknown' || violations.length === 0)
-    return [kindFromVerdict({ ...verdict, checker, summary })];
+    return [kindFromVerdict({ ...verdict, checker, summary }), ...doubts];
   // A check that found a violation but did not finish leaves a note. That becomes an `unknown`
   // kind, so that excusing the violation does not pass the unchecked rest of the history.
   const unfinished = findings.filter(({ type }) => type === unfinishedCheck);
   return [
     ...violations.map((finding) => kindOfFinding(checker, finding, run)),
+    ...doubts,
     ...unfinished.map((note) => failureKind(note.summary, 'unknown', checker, titleOf(note))),
   ];
 }
@@ -249,24 +227,22 @@ export function kindOfFinding(
   finding: Omit<BriefFinding, 'kind'>,
   run?: Pick<JudgedRun, 'checks'>,
 ): FailureKind {
-  const cause = followsCrash(checker, finding, run?.checks ?? []) ? afterCrash : '';
-  const title = scopedTitleOf(finding);
-  const kind = withFaults(titledKind('invalid', checker, finding, cause), finding.faults);
-  if (finding.type !== 'not-linearizable' || title === unclassified) return kind;
-  const ofCheck = run?.checks.find((check) => check.checker === checker)?.findings ?? [];
-  const alias = normalFingerprint(`invalid ${checker} ${finding.type} ${unclassified}`);
-  return title === formerContradiction(ofCheck) ? { ...kind, alias } : kind;
-}
-
-function withFaults(
-  kind: FailureKind,
-  [family, ...otherFaults]: readonly string[] = [],
-): FailureKind {
-  if (family === undefined) return kind;
+  const isAfterCrash = followsCrash(checker, finding, run?.checks ?? []);
+  const kind = titledKind('invalid', checker, finding, isAfterCrash ? afterCrash : '');
+  const { faults = [], clusterState } = finding;
+  if (faults.length === 0 && clusterState === undefined) return kind;
+  const cause = causeOf(finding, isAfterCrash);
+  const fingerprint = withCause(kind.fingerprint, cause);
+  if (clusterState !== undefined) return { fingerprint, summary: kind.summary };
+  const formerNames = [
+    ...(kind.formerFingerprints ?? []),
+    ...(cause === undefined ? [kind.fingerprint] : []),
+  ].flatMap((name) => faults.map((family) => withCause(name, afterFault(family))));
   return {
-    ...kind,
-    fingerprint: withFault(kind.fingerprint, family),
-    ...(otherFaults.length > 0 && { otherFaults }),
+    fingerprint,
+    summary: kind.summary,
+    ...(faults.length > 1 && { otherFaults: faults.slice(1) }),
+    ...(formerNames.length > 0 && { formerFingerprints: formerNames }),
   };
 }
 
@@ -274,10 +250,10 @@ function titledKind(
   verdict: string,
   checker: string,
   finding: Omit<BriefFinding, 'kind'>,
-  cause = '',
+  suffix = '',
 ): FailureKind {
   const kindWith = (title: string): FailureKind =>
-    failureKind(finding.summary, verdict, checker, finding.type, title, cause);
+    failureKind(finding.summary, verdict, checker, finding.type, title, suffix);
   const formerFingerprints = finding.formerTitles?.map((title) => kindWith(title).fingerprint);
   return { ...kindWith(scopedTitleOf(finding)), ...(formerFingerprints && { formerFingerprints }) };
 }

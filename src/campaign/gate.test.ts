@@ -9,6 +9,7 @@ import { campaignOf, rowWith } from '../../test/support/campaign.ts';
 import { invalidRun } from '../../test/support/judged-run.ts';
 import { gatedRun } from '../cli/gated-run.ts';
 import { defaultBudget } from '../core/seams/checker.ts';
+import { gradeOf } from '../core/findings/grades.ts';
 import { type CheckResult, invalid, unknown } from '../core/findings/verdict.ts';
 import { junitXml } from '../report/text/junit.ts';
 import { failedCheck, outOfBudget } from '../judge/unfinished.ts';
@@ -134,30 +135,29 @@ describe('a known crash', () => {
   });
 });
 
-describe('a file of an earlier version', () => {
-  test('excuses every crash, with a warning', async () => {
-    const lines = ['invalid availability not-recovered', `${exit} exit code _`];
-    const policy = knowing(...lines);
-    expect(policy.warnings).toEqual([
-      expect.stringMatching(/known\.txt:2: .* suppresses all crashes/),
-    ]);
-    const gate = gateOf(policy, runOf(notRecovered, await crash('TypeError: a: b; c')));
-    expect(gate).toMatchObject({ passed: true, gone: [], inexact: lines });
-  });
+test('harm in doubt has its own line, and a known violation does not excuse it', () => {
+  const doubt = {
+    type: 'stuck-key',
+    ...gradeOf({ harm: 'stall', isInDoubt: true }),
+    summary: 'stuck',
+    entries: [],
+  };
+  const run = runOf({ ...notRecovered, findings: [...notRecovered.findings, doubt] });
+  const lines = ['invalid availability not-recovered', 'unknown availability stuck-key'];
+  expect(gateOf(knowing(lines[0]!), run).failing).toEqual([lines[1]]);
+  expect(gateOf(knowing(...lines), run).passed).toBe(true);
+});
 
-  test.each([
-    [
-      '7:M 25 Dec 2026 20:02:13.2 # PANIC in shard #3; bye',
-      '_:M _ Dec _ _:_:_ # PANIC in shard #_',
-    ],
-    ['# A fatal error has been detected', '# A fatal error has been detected'],
-    [`panic: ${'x'.repeat(200)}`, `panic: ${'x'.repeat(113)}`],
-  ])('excuses the log line %s', async (line, title) => {
-    const run = runOf(await logged(line));
-    for (const comment of ['', ' # ticket 7'])
-      expect(gateOf(knowing(`${log} ${title}${comment}`), run).passed).toBe(true);
-    expect(gateOf(knowing(...fingerprintsOf(run)), run)).toMatchObject({ passed: true, gone: [] });
-    expect(gateOf(knowing(`${log} ${title}`), runOf(await logged('panic: y'))).passed).toBe(false);
+describe('a file of an earlier version', () => {
+  test('excuses no crash with a line for all of them, and gets the replacements', async () => {
+    const lines = ['invalid availability not-recovered', `${exit} exit code _`];
+    const run = runOf(notRecovered, await crash('TypeError: x'));
+    expect(gateOf(knowing(...lines), run)).toMatchObject({
+      passed: false,
+      failing: fingerprintsOf(run),
+      inexact: [lines[0]],
+      gone: [lines[1]],
+    });
   });
 
   test('excuses the rows of a campaign of that version', () => {

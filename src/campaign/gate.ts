@@ -4,16 +4,10 @@
  * occur.
  *
  * A fingerprint is a line of text that identifies a kind of failure, and a `--known` file lists
- * those to excuse. An alias is a broader fingerprint that an earlier version gave the same failure.
+ * those to excuse.
  */
 import type { Assertion } from '../core/model/assertions.ts';
-import {
-  exactNamesOf,
-  hasCause,
-  hasScope,
-  isErrorFingerprint,
-  type FailureKind,
-} from './fingerprint.ts';
+import { isErrorFingerprint, mayStandFor, type FailureKind } from './fingerprint.ts';
 import { goalFingerprint } from './goals.ts';
 import { hasUnfinishedSteps, kindsOfRun, type FailureGroup, type GroupedRun } from './groups.ts';
 import type { KnownLine } from './known-file.ts';
@@ -28,7 +22,7 @@ export interface GateResult {
   readonly allowed: readonly string[];
   /** In `--known`, but not seen in any run. */
   readonly gone: readonly string[];
-  /** Lines of `--known` that matched only through an older, broader alias; absent if none did. */
+  /** Lines of `--known` that excuse nothing, but may stand for a failure; absent without any. */
   readonly inexact?: readonly string[];
   /**
    * A sweep, which tests one fault after another, stopped at a violation, so its other steps are
@@ -50,26 +44,21 @@ export interface GateEvaluator {
   ): GateResult;
 }
 
-/** Evaluates each run and not each group, because an alias may match only some runs of a group. */
+/** Evaluates each run and not each group, because a line for another fault may match only some. */
 export function openGate(policy: FailurePolicy): GateEvaluator {
   // Fingerprints that fail the command, and those that no line of `--known` matches.
   const failing = new Set<string>();
   const unlisted = new Set<string>();
-  // Lines of `--known` that matched a failure, and those that matched one only through an alias.
+  // Lines of `--known` that matched a failure, and those that are too broad for one.
   const used = new Set<KnownLine>();
-  const inexact = new Set<KnownLine>();
+  const broad = new Set<KnownLine>();
   const displayLines = (lines: readonly KnownLine[]) => [...new Set(lines.map(displayLine))];
   const judge = (kind: FailureKind): void => {
     const lines = linesFor(kind, policy);
     if (fails(kind, policy)) failing.add(kind.fingerprint);
     if (lines.length === 0) unlisted.add(kind.fingerprint);
     for (const line of lines) used.add(line);
-    const broad = lines.filter(
-      ({ readings }) => !exactNamesOf(kind).some((name) => readings.includes(name)),
-    );
-    // A line without a cause excuses other bugs, even if the exact line stands beside it.
-    if (broad.length < lines.length && !hasCause(kind)) return;
-    for (const line of broad) inexact.add(line);
+    for (const line of policy.known) if (mayStandFor(line.fingerprint, kind)) broad.add(line);
   };
   let stoppedEarly = false;
   return {
@@ -84,16 +73,16 @@ export function openGate(policy: FailurePolicy): GateEvaluator {
         .filter((kind) => fails(kind, policy) || linesFor(kind, policy).length > 0);
       unreached.forEach(judge);
       const seen = [...groups, ...unreached].map(({ fingerprint }) => fingerprint);
+      const unused = policy.known.filter((line) => !used.has(line));
+      const inexact = unused.filter((line) => broad.has(line));
       return {
         passed: isComplete && !stoppedEarly && failing.size === 0,
         ...(stoppedEarly && { stoppedEarly }),
         failing: seen.filter((each) => failing.has(each)),
         known: seen.filter((each) => !unlisted.has(each)),
         allowed: seen.filter((each) => unlisted.has(each) && !failing.has(each)),
-        gone: displayLines(policy.known.filter((line) => !used.has(line))),
-        ...(inexact.size > 0 && {
-          inexact: displayLines(policy.known.filter((line) => inexact.has(line))),
-        }),
+        gone: displayLines(unused.filter((line) => !broad.has(line))),
+        ...(inexact.length > 0 && { inexact: displayLines(inexact) }),
       };
     },
   };
@@ -126,11 +115,6 @@ export function gateLines(gate: GateResult): string[] {
   const unfinished = gate.stoppedEarly
     ? ': not all steps of the sweep ran; select them with --option sweep.only'
     : ': not all runs finished';
-  const mayNarrow = gate.inexact?.some(
-    (line) =>
-      /^\w+ (explore|effects) /.test(line) ||
-      gate.known.some((fingerprint) => hasCause({ fingerprint })),
-  );
   const why = gate.failing.length === 0 ? unfinished : '';
   return [
     gate.passed ? 'gate passed' : `gate failed${why}`,
@@ -140,22 +124,11 @@ export function gateLines(gate: GateResult): string[] {
     ),
     ...part('errors, which always fail', gate.failing.filter(isErrorFingerprint)),
     ...part('known', gate.known),
-    ...part('too wide or outdated, replace with the known fingerprints above', gate.inexact),
-    ...(mayNarrow
-      ? [
-          '  such broad lines also suppress new bugs of other requests or faults; npx dsp known narrows them',
-        ]
-      : []),
+    ...part(
+      'too wide or outdated, and not applied; npx dsp known replaces them with the fingerprints above',
+      gate.inexact,
+    ),
     ...part('allowed by --fail-on', gate.allowed),
     ...part('known, but gone from these runs', gate.gone),
-    ...(gate.gone.some(namesNoRequest)
-      ? ['  remove those that name no request: they are broad, and would suppress a new bug']
-      : []),
   ];
 }
-
-/** The titles of these types are tables or columns, which many requests may damage. */
-const namesNoRequest = (fingerprint: string): boolean =>
-  /^invalid explore (lost|stuck|reverted|wrong|duplicate|applied|acknowledged|both)-/.test(
-    fingerprint,
-  ) && !hasScope({ fingerprint });

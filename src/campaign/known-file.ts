@@ -21,8 +21,6 @@ export interface KnownLine {
   readonly readings: readonly string[];
   /** Its position in the file, from 0. */
   readonly index?: number;
-  /** A message for the user, if the line excuses more than one kind of failure. */
-  readonly warning?: string;
 }
 
 /** Throws a usage error for a file that cannot be read or has an invalid line. */
@@ -45,20 +43,9 @@ export function readKnownFile(path: string): KnownLine[] {
       );
     // A line that contains a secret must also match the redacted fingerprint.
     const readings = [...prefixes, text].flatMap((each) => [each, redactTitle(each, secrets)]);
-    const known = { fingerprint, readings: [...new Set(readings)], index };
-    const covered = tooBroad.find(([pattern]) => pattern.test(fingerprint))?.[1];
-    if (covered === undefined) return [known];
-    const hint = 'replace it with the fingerprints that the gate lists as known';
-    return [{ ...known, warning: `${where}: "${fingerprint}" suppresses ${covered}; ${hint}` }];
+    return [{ fingerprint, readings: [...new Set(readings)], index }];
   });
 }
-
-/** Fingerprints that match many kinds of failure, each with what it would excuse. */
-const tooBroad: readonly (readonly [RegExp, string])[] = [
-  [/^invalid \S+ unexpected-exit exit code _$/, 'all crashes with an exit code, also new ones'],
-  [/^invalid \S+ unexpected-exit SIG\w+$/, 'all crashes with this signal, also new ones'],
-  [/^invalid .+ not-linearizable$/, 'all violations of linearizability, also new kinds'],
-];
 
 function linesOf(path: string): string[] {
   try {

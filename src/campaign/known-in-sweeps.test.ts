@@ -108,8 +108,8 @@ describe('a lost write behind stale reads', () => {
     read('x', null),
   ];
 
-  test.each(['stale read', 'contradiction'])('is not excused by "%s"', async (title) => {
-    const { gate, groups } = campaignWith(await judged(entries), title);
+  test('is not excused by them', async () => {
+    const { gate, groups } = campaignWith(await judged(entries), 'stale read');
     expect(gate).toMatchObject({ failing: [lineOf('lost write')], known: [lineOf('stale read')] });
     expect(groups[0]!.fingerprint).toBe(lineOf('lost write'));
   });
@@ -128,13 +128,9 @@ describe('a lost write behind stale reads', () => {
   });
 });
 
-test.each([
-  ['stale reads', [calm], []],
-  ['impossible reads', [step('calm', read('x', 7))], []],
-  ['only one kind', [calm, step('kill', read('x', 7))], ['impossible read']],
-  ['nothing else in a random run', [staleRead('x')], ['stale read']],
-])('the line "contradiction" of an older sweep excuses %s', async (_, entries, failing) => {
-  expect(campaignWith(await judged(entries), 'contradiction').gate!.failing).toEqual(
-    failing.map(lineOf),
+test('the line "contradiction" excuses no other kind of violation', async () => {
+  const run = await judged([calm, step('kill', read('x', 7))]);
+  expect(campaignWith(run, 'contradiction').gate!.failing).toEqual(
+    ['stale read', 'impossible read'].map(lineOf),
   );
 });

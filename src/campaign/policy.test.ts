@@ -61,14 +61,15 @@ test.each([
   ['lost update', 'compare-and-set [1,3]', 'compare-and-set [1,3]'],
   ['impossible update', 'compare-and-set [7,3]', 'compare-and-set [7,3]'],
 ])(
-  '%s has a fingerprint of its own, and a line without a title covers it',
+  '%s has a fingerprint of its own, which replaces a line without a title',
   async (title, call, answer) => {
     const writes = [1, 2].flatMap((value) => [`0 invoke write ${value}`, `0 ok write ${value}`]);
     const history = historyFrom([...writes, `1 invoke ${call}`, `1 ok ${answer}`]);
     const row = failed({ checks: [await judge(linearizable('cas-register'), history)] });
     expect(summaryOf(knowing(anyTitle), [row]).gate).toMatchObject({
-      passed: true,
-      known: [`${anyTitle} ${title}`],
+      passed: false,
+      failing: [`${anyTitle} ${title}`],
+      inexact: [anyTitle],
       gone: [],
     });
     expect(status(knowing(stale), row)).toBe(title === 'stale read' ? 0 : 1);

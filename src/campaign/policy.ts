@@ -9,12 +9,11 @@ import type { JunitGate } from '../report/text/junit.ts';
 import type { IsKnown } from '../run/verdict/new-first.ts';
 import type { FailurePolicy } from './failure-policy.ts';
 import {
-  aliasesOf,
-  exactNamesOf,
   isErrorFingerprint,
   isWarningKind,
   kindOfFinding,
   kindsOfCheck,
+  namesOf,
   verdictIn,
   warningsOf,
   type FailureKind,
@@ -36,7 +35,7 @@ export function readPolicy(path?: string, verdicts?: string): FailurePolicy | un
       '--fail-on invalid lets unknown runs pass',
     );
   const known = path === undefined ? [] : readKnownFile(path);
-  const warnings = known.flatMap(({ warning }) => warning ?? []);
+  const warnings: string[] = [];
   if (!failOn.includes('invalid'))
     warnings.push(
       `--fail-on ${failOn.join(',')} lets invalid runs pass: it is a list, not a threshold; --fail-on invalid,unknown fails on both`,
@@ -46,7 +45,7 @@ export function readPolicy(path?: string, verdicts?: string): FailurePolicy | un
 
 /** The lines of `--known` that excuse this failure. */
 export function linesFor(kind: FailureKind, { known }: FailurePolicy): KnownLine[] {
-  const names = new Set([...exactNamesOf(kind), ...aliasesOf(kind)]);
+  const names = new Set(namesOf(kind));
   return known.filter(({ readings }) => readings.some((reading) => names.has(reading)));
 }
 

@@ -1,7 +1,7 @@
 /** Applies `--known` and `--fail-on` to the violations that a run sees during its load. */
 import { redactor } from '../redaction/current.ts';
 import type { RunOptions } from '../run/run-options.ts';
-import { kindOfFinding, withoutFault, type FailureKind } from './fingerprint.ts';
+import { kindOfFinding, withoutCause, type FailureKind } from './fingerprint.ts';
 import { fails, isKnownUnder, type FailurePolicy } from './policy.ts';
 
 /** `report` gets a line for the user, and the kind of the violation if it has ended the load. */
@@ -11,7 +11,7 @@ export const violationOptions = (
 ): Pick<RunOptions, 'isExcused' | 'isKnown' | 'onViolation'> => ({
   isExcused:
     policy &&
-    ((violation) => !fails(kindOfFinding(violation.checker, violation), forAnyFault(policy))),
+    ((violation) => !fails(kindOfFinding(violation.checker, violation), forAnyCause(policy))),
   isKnown: policy && isKnownUnder(policy),
   onViolation(violation) {
     const { endsLoad, isExcused, seconds, summary } = violation;
@@ -23,8 +23,8 @@ export const violationOptions = (
   },
 });
 
-/** The fault that caused a violation is known only at the end, when the gate judges it again. */
-const forAnyFault = (policy: FailurePolicy): FailurePolicy => ({
+/** The cause of a violation is known only at the end, when the gate judges it again. */
+const forAnyCause = (policy: FailurePolicy): FailurePolicy => ({
   ...policy,
-  known: policy.known.map((line) => ({ ...line, readings: line.readings.map(withoutFault) })),
+  known: policy.known.map((line) => ({ ...line, readings: line.readings.map(withoutCause) })),
 });

@@ -75,8 +75,8 @@ async function checkWithin(
     if (input.nodes.length === 0 && input.wire === undefined) return { result: located };
     // Adds the sentences below each headline, and notes about traffic that is missing from the wire
     // log.
-    const { withStories, withWireNotes } = await importExplanations();
-    return { result: withWireNotes(withStories(located, input), input) };
+    const { withClusterStates, withStories, withWireNotes } = await importExplanations();
+    return { result: withWireNotes(withStories(withClusterStates(located, input), input), input) };
   } catch (thrown) {
     if (isRefusedAllocation(thrown))
       return {

@@ -4,6 +4,7 @@
  * and `count` a whole number, both 0 or more.
  */
 import { z } from 'zod';
+import { clusterStates } from '../core/findings/verdict.ts';
 import { currentFindingName } from '../core/findings/finding-names.ts';
 import { stepOutcomes, stepStatuses } from '../core/findings/sweep-table.ts';
 import { omissionCauses, sweepDepths } from '../core/model/sweep.ts';
@@ -103,6 +104,7 @@ const finding = object({
   type: findingName,
   title: text.exactOptional(),
   faults: stringList.exactOptional(),
+  clusterState: oneOf(...clusterStates).exactOptional(),
   promise: text.exactOptional(),
   weaker: text.exactOptional(),
   formerTitles: stringList.exactOptional(),

@@ -115,7 +115,7 @@ describe.runIf(hasDatabases() && hasNetworks)('dsp explore', { timeout: 600_000 
     expect(await run(0, 'explore')).toContain('the warm-up had to be kept');
   });
 
-  test('a known finding hides no other, and the printed command accepts that one', async () => {
+  test('a line for all requests accepts none, and the printed command replaces it', async () => {
     select(['both']);
     project.write('old.txt', 'invalid explore lost-update events.hits');
     const explore = 'explore --only both+both --known old.txt';

@@ -71,7 +71,7 @@ test('a known finding passes the gate, and shards merge their searches', { timeo
   const kinds = ['lost write', 'stale read', 'unclassified'];
   writeFileSync(
     known,
-    kinds.map((title) => `invalid linearizable not-linearizable ${title}\n`).join(''),
+    kinds.map((title) => `invalid linearizable not-linearizable ${title} [after any]\n`).join(''),
   );
   const flags = `${brief} ${broken} --known ${known} --budget-seconds 80`;
   const shards = ['1/2', '2/2'].map((shard) => run(`sweep ${flags} --shard ${shard}`, 0));

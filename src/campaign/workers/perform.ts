@@ -134,6 +134,8 @@ export function toBriefVerdict(verdict: RunVerdict): BriefVerdict {
           type: each.type,
           ...present({ title: each.title, warning: each.warning, step: each.step }),
           ...present({ formerTitles: each.formerTitles, cluster: each.cluster }),
+          ...present({ scope: each.scope, faults: each.faults, clusterState: each.clusterState }),
+          ...present({ undecided: each.undecided }),
           kind: each.kind,
           summary: each.summary,
         })),

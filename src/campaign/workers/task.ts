@@ -4,7 +4,7 @@ import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
 import type { Assignment, WorkRequest } from '../../run/shards/job.ts';
 import type { FileCoverage } from '../../runtimes/coverage/run-coverage.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
-import type { FailureKind } from '../fingerprint.ts';
+import type { BriefFinding, FailureKind } from '../fingerprint.ts';
 import type { FailurePolicy } from '../failure-policy.ts';
 
 export interface Task {
@@ -107,10 +107,7 @@ export interface BriefVerdict extends Pick<
     CheckResult,
     'checker' | 'verdict' | 'summary' | 'notApplicable'
   > & {
-    readonly findings?: readonly Pick<
-      Finding,
-      'type' | 'title' | 'kind' | 'warning' | 'summary' | 'step'
-    >[];
+    readonly findings?: readonly BriefFinding[];
   })[];
   readonly durationSeconds: VerdictFile['durationSeconds'];
 }

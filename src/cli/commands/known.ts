@@ -15,7 +15,7 @@ export class Known extends DspCommand {
   static override summary = summaries.known;
   static override description =
     'Each new violation and warning gets a line and a comment. ' +
-    'A broad line, which names no request or fault, is replaced by the findings that it matched, and other lines stay. ' +
+    'A line that is too wide or outdated is replaced by the findings that it may stand for, and other lines stay. ' +
     'Errors and unknown results are not added, because they would pass a run that tested nothing.';
   static override examples = ['dsp known', 'dsp known results/latest --file ci/known.txt'];
   static override args = { run: runArgument };

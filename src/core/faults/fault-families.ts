@@ -10,6 +10,10 @@ const failedReads = new Set(['fail-stat', 'fail-open', 'fail-read']);
 
 export const failsRead = ({ fault }: Pick<SweepStep, 'fault'>): boolean => failedReads.has(fault);
 
+/** The families of disks are listed first, down to the power loss. */
+export const isOfDisk = (family: string): boolean =>
+  faultFamilies.slice(0, faultFamilies.indexOf('power-loss') + 1).some((each) => each === family);
+
 /** The families of a step's faults, the most specific first. Any other nemesis is its own. */
 export function faultFamiliesIn(span: StepSpan): string[] {
   const faults = faultTimeline(marksBeforeAudit(span)).filter(

@@ -1,4 +1,5 @@
 /** Lists each kind of violation and warning of a sweep once, with all steps that showed it. */
+import { causeOf } from './finding-cause.ts';
 import { signatureOf } from './finding-title.ts';
 import { type CheckResult, type Finding, severityOf } from './verdict.ts';
 
@@ -39,7 +40,13 @@ export function distinctFindings(
     if (severity === 'note') return `${finding.type} ${finding.summary}`;
     const checker = checkers.get(identityOf(finding));
     const isAfterCrash = severity !== 'warning' && followsCrash(checker, finding, checks);
-    return [severity, checker, isAfterCrash, signatureOf(finding), finding.faults?.[0]].join(' ');
+    return [
+      severity,
+      checker,
+      isAfterCrash,
+      signatureOf(finding),
+      causeOf(finding, isAfterCrash),
+    ].join(' ');
   };
   return Array.from(Map.groupBy(findings, kindOf).values(), (same) => {
     const first = same[0]!;

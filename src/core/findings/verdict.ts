@@ -112,6 +112,8 @@ export interface Finding {
   readonly step?: string;
   /** The families of that step's faults. The first, the most specific, ends its fingerprint. */
   readonly faults?: readonly string[];
+  /** A special state of the cluster at its time, which ends its fingerprint instead. */
+  readonly clusterState?: ClusterState;
   /** The name of the promise that it breaks. */
   readonly promise?: string;
   /** A declaration of that promise which would allow it, if the evidence points to one. */
@@ -146,6 +148,9 @@ export interface Finding {
   /** Further data that the report can draw; its shape depends on `type`. */
   readonly details?: unknown;
 }
+
+export const clusterStates = ['two-writers', 'just-started', 'new-leader'] as const;
+export type ClusterState = (typeof clusterStates)[number];
 
 export const isWarning = ({ kind, warning }: Pick<Finding, 'kind' | 'warning'>): boolean =>
   kind === 'note' && warning === true;

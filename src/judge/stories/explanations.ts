@@ -2,3 +2,4 @@
 export { withWireNotes } from '../../services/stories/wire/notes.ts';
 export { withStories } from './stories.ts';
 export { withTrialPictures } from '../../services/stories/trial-picture.ts';
+export { withClusterStates } from '../cluster-states.ts';

@@ -1,4 +1,5 @@
 /** Says what a search has covered, what each finding needs, and what went wrong on the way. */
+import { clusterStateTexts } from '../../core/findings/finding-cause.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import type { SearchFinding, SearchResult } from '../../core/model/search.ts';
 import { grouped } from '../../core/text/numbers.ts';
@@ -34,11 +35,15 @@ export const searchCommandOf = ({ command }: SearchFinding): string | undefined 
   command?.startsWith('npx dsp test ') && isPlainCommand(command) ? command : undefined;
 
 /** The group that a violation of the verdict belongs to. */
-export const searchFindingFor = (
+export function searchFindingFor(
   search: SearchResult | undefined,
-  { type, title }: Pick<Finding, 'type' | 'title'>,
-): SearchFinding | undefined =>
-  search?.findings.find((each) => each.type === type && each.title === title) ??
-  search?.findings.find(({ fingerprints }) =>
-    fingerprints.some((each) => each.endsWith(` ${[type, title].join(' ').trim()}`)),
+  { type, title, clusterState }: Pick<Finding, 'type' | 'title' | 'clusterState'>,
+): SearchFinding | undefined {
+  const state = clusterState && `[${clusterStateTexts[clusterState]}]`;
+  const ending = ` ${[type, title, state].filter(Boolean).join(' ')}`;
+  return (
+    search?.findings.find(({ fingerprints }) =>
+      fingerprints.some((each) => each.endsWith(ending)),
+    ) ?? search?.findings.find((each) => each.type === type && each.title === title)
   );
+}

@@ -1,5 +1,5 @@
 /** Gives each violation of a sweep the families of the faults that caused it. */
-import { faultFamiliesIn } from '../../core/faults/fault-families.ts';
+import { faultFamiliesIn, isOfDisk } from '../../core/faults/fault-families.ts';
 import { signatureOf } from '../../core/findings/finding-title.ts';
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
 import type { Entry } from '../../core/history/entry.ts';
@@ -15,22 +15,24 @@ export function withFaultFamilies(
   const violations = checks
     .flatMap(({ findings }) => findings)
     .filter(({ kind }) => kind !== 'note');
-  const stepOf = (finding: Finding): string | undefined => {
-    const same = violations.filter((each) => signatureOf(each) === signatureOf(finding));
-    // What happens without a fault needs none in a later step either.
-    if (same.some(({ step }) => step === calmStep.id)) return undefined;
-    // The final reads show again what a step has shown.
-    return (
-      finding.step ??
-      (same.findLast(({ step }) => step) ?? violations.findLast(({ step }) => step))?.step
-    );
-  };
+  const alike = (finding: Finding): Finding[] =>
+    violations.filter((each) => signatureOf(each) === signatureOf(finding));
   const withFaults = (finding: Finding): Finding => {
+    const { clusterState: _, ...plain } = finding;
     // A scope names the guilty request, which is narrower than a fault.
-    if (finding.kind === 'note' || finding.scope !== undefined) return finding;
-    const step = stepOf(finding);
+    if (finding.kind === 'note' || finding.scope !== undefined) return plain;
+    const same = alike(finding);
+    // What happens without a fault needs none in a later step either.
+    if (same.some(({ step }) => step === calmStep.id))
+      return finding.clusterState === 'two-writers' ? finding : plain;
+    // The final reads show again what a step has shown.
+    const latest = same.findLast(({ step }) => step) ?? violations.findLast(({ step }) => step);
+    const step = finding.step ?? latest?.step;
     const faults = spans.filter(({ id }) => id === step).flatMap(faultFamiliesIn);
-    return faults.length === 0 ? finding : { ...finding, faults };
+    if (faults.length === 0) return finding;
+    // Every fault of a disk ends in a restart, so that says less than the fault's family.
+    const isAfterDiskFault = finding.clusterState !== 'two-writers' && isOfDisk(faults[0]!);
+    return { ...(isAfterDiskFault ? plain : finding), faults };
   };
   return checks.map((check) => ({ ...check, findings: check.findings.map(withFaults) }));
 }
