@@ -9,8 +9,10 @@
 import { present } from '../core/data/present.ts';
 import { faultTimeline } from '../core/faults/timeline.ts';
 import { isClient, type Entry } from '../core/history/entry.ts';
+import type { NodeId } from '../core/model/ids.ts';
 import { roundsOf } from '../core/model/sweep-tries.ts';
 import { calmStep, type SweepStep } from '../core/model/sweep.ts';
+import { nodesWithData } from '../run/disk-use.ts';
 import type { ActiveRun } from '../run/phases/active-run.ts';
 import type { StepControls } from './controls.ts';
 import { JobSteps } from './job-steps.ts';
@@ -45,6 +47,7 @@ export class SweepRunner {
   #shared: JobSteps | undefined;
   #outlook: Outlook | undefined;
   #rounds: Rounds | undefined;
+  #dataNodes: readonly NodeId[] | undefined;
   /** The entries of nemeses and phases in the current attempt. */
   #marks: Entry[] = [];
 
@@ -106,7 +109,9 @@ export class SweepRunner {
   async #plan(): Promise<void> {
     const { plan, resolved, memoryKey, job } = this.#run;
     const { catalogue } = this.#subject;
-    const { system, facts } = await this.#subject.survey();
+    const { system: surveyed, facts } = await this.#subject.survey();
+    this.#dataNodes = await nodesWithData(this.#run.cluster);
+    const system = { ...surveyed, dataNodes: this.#dataNodes };
     const { steps, notTried } = plannedSteps(catalogue, system);
     const share = shareOf(catalogue, plan, resolved);
 
@@ -235,7 +240,8 @@ export class SweepRunner {
     // A step without an end is reported as cut off, which must not hide a failed recovery.
     if (state.isCutOff && recoverySeconds !== undefined) return;
     const seen = step ? this.#controls.record.promises : [];
-    const promises = [...new Set([...promisesAtRisk(step, this.#run.plan), ...seen])];
+    const atRisk = promisesAtRisk(step, this.#run.plan, this.#dataNodes);
+    const promises = [...new Set([...atRisk, ...seen])];
     state.note('sweep-step-ended', {
       id: (step?.name ?? calmStep).id,
       ...present({ recoverySeconds, missed, isUnreached, observed, states }),

@@ -45,6 +45,18 @@ describe.runIf(hasNetworks)('a system with promises', { timeout: 240_000 }, () =
     );
   });
 
+  test('a crash earns durability only at the role that holds the data', async () => {
+    const sweep = (step: string) =>
+      dsp(
+        `sweep --only ${step} --config ${programs}/two-roles/dsp.config.ts --out ${out}/results`,
+        {
+          DURABILITY: 'kill',
+        },
+      );
+    expect(await sweep('kill:cache:all')).toMatchObject(ended(0, /'kill' +not tested/));
+    expect(await sweep('kill:store:all')).toMatchObject(ended(0, /'kill' +held/));
+  });
+
   test('a further workload runs on its own cluster, and dsp check agrees', async () => {
     const command =
       'sweep --depth first --skip clock,storm,crash-point,power-loss,slow-link,flaky-link,lost-reply';

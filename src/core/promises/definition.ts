@@ -77,6 +77,8 @@ export interface TestingStep {
   readonly kind: string;
   readonly name: { readonly fault: string };
   readonly faults: readonly { readonly family: string; readonly target: string }[];
+  /** Those of the faults that hit a node with data. */
+  readonly faultsAtData: TestingStep['faults'];
   /** A node that accepts writes is cut off from a majority of its peers. */
   readonly cutsOffWriter?: boolean | undefined;
 }

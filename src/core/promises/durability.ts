@@ -31,7 +31,7 @@ export const durability: PromiseDefinition<Durability> = {
   assumed: "`'power-loss'`",
   needs:
     'a workload that shows a lost write, a step with such a crash, and for a power loss, disks that dsp can serve',
-  untested: 'no step with such a crash was completed',
+  untested: 'no step with such a crash of the nodes with data was completed',
 
   expected: `one of ${durabilities.join(', ')}`,
   words: durabilities,
@@ -48,8 +48,8 @@ export const durability: PromiseDefinition<Durability> = {
   ],
   hostNeed: (value) => (value.endsWith('power-loss') ? 'disks' : undefined),
   // After a crash of only a majority, the node that is left may restore what the others lost.
-  isTestedBy: ({ faults }, value) =>
-    faults.some(
+  isTestedBy: ({ faultsAtData }, value) =>
+    faultsAtData.some(
       ({ family, target }) =>
         value === `minority-${family}` || (value === family && target === 'all'),
     ),

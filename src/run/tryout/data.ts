@@ -1,6 +1,7 @@
 /** The stage `data`: nodes keep their data on their disks, where faults can reach it. */
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
+import { usesDisk } from '../disk-use.ts';
 import type { ActiveRun } from '../phases/active-run.ts';
 import { hasRegisters, hasSample } from './registers.ts';
 import { killAndRestart } from './restart.ts';
@@ -33,11 +34,6 @@ export async function checkData(run: ActiveRun): Promise<StageResult> {
     `unless it keeps its data in memory, ${dataHint}`,
     'if it does, add --option sweep.skip=power-loss,kill:majority,kill:all',
   ]);
-}
-
-/** A disk with faults can tell data from the files that a server writes while it starts. */
-async function usesDisk({ disks, dataFiles }: Cluster, node: NodeId): Promise<boolean> {
-  return disks ? (await disks.activity(node)).isUsed : (await dataFiles!(node)).length > 0;
 }
 
 async function hasOnlyEmptyDisks(cluster: Cluster, nodes: readonly NodeId[]): Promise<boolean> {

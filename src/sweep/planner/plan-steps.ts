@@ -20,7 +20,7 @@ export function plannedSteps(catalogue: Catalogue, system: SweptSystem): Selecte
   const runnable = selectRunnable(allSteps(catalogue, system), system);
   const distinct = withoutEqual(runnable.steps);
   const ordered = breadthFirst(distinct.steps);
-  const essential = new Set([...firstRoundOf(ordered), ...stepsForPromises(ordered, system.plan)]);
+  const essential = new Set([...firstRoundOf(ordered), ...stepsForPromises(ordered, system)]);
   const steps = ordered.filter((step) => depth !== 'first' || essential.has(step));
   const later = ordered.filter((step) => !steps.includes(step));
   return { steps, notTried: [...runnable.notTried, ...distinct.notTried, ...beyondDepth(later)] };

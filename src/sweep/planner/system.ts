@@ -2,7 +2,7 @@
 import type { CallersOf } from '../../../nemeses/name-use.ts';
 import { isReplicated } from '../../../nemeses/roles.ts';
 import type { ProtocolName } from '../../core/model/exchange.ts';
-import type { Link } from '../../core/model/ids.ts';
+import type { Link, NodeId } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import {
   declaredRolesIn,
@@ -37,6 +37,8 @@ export interface SweptSystem {
   readonly used?: readonly Link[] | undefined;
   /** What the links carry; absent if the run does not read them. */
   readonly links?: readonly UsedLink[];
+  /** The nodes that hold the data; absent if any may. */
+  readonly dataNodes?: readonly NodeId[] | undefined;
   readonly unavailable: Unavailable;
   readonly hasLeader: (role: RoleNodes) => boolean;
   /** Whether its statuses name a leader for each key, instead of one for all. */

@@ -27,6 +27,7 @@ const system = defineSystem({
       ports: { client: 8080 },
     },
   },
+  ...(process.env['DURABILITY'] === 'kill' && { promises: { durability: 'kill' } }),
   offers: ['get', 'put', 'compare-and-set'],
   connect: connectToRegisters,
 });
