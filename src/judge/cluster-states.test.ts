@@ -20,7 +20,7 @@ const fault = (family: string, value: object): Recorded[] => [
 ];
 const kill = (node: string) => fault('kill', { evidence: { after: { [node]: 'dead' } } });
 const partition = fault('partition', {
-  evidence: { sides: [['n1'], ['n2', 'n3']], cut: ['n1→n2', 'n2→n1', 'n1→n3', 'n3→n1'] },
+  evidence: { cut: ['n1→n2', 'n2→n1', 'n1→n3', 'n3→n1'] },
 });
 
 const oneWriter = writes('n1 n1 n1 n1 n1 n1 n1 n1 n1 n1');
@@ -53,7 +53,7 @@ describe('two writers', () => {
     expect(stateOf([...oneWriter, ...kill('n3'), ...writes('n2 n1 n2 n2')], 'n2')).toBeUndefined();
   });
 
-  test('are both sides of a partition, if they write the same key', () => {
+  test('are both sides of a partition, if they serve the same key', () => {
     const cut = [...anyWriter, ...partition, ...writes('n1')];
     expect(stateOf([...cut, ...writes('n2')], 'n1')).toBe('two-writers');
     expect(stateOf([...cut, ...writes('n2', 'y')], 'n1')).toBeUndefined();

@@ -6,7 +6,9 @@
  */
 import type { FaultImpact } from '../../checkers/availability/disturbances.ts';
 import { isRead, operationKindOf } from '../../checkers/availability/kinds.ts';
+import { present } from '../core/data/present.ts';
 import { familyOfFault } from '../core/faults/fault-families.ts';
+import { signatureOf } from '../core/findings/finding-title.ts';
 import { firstWitnessOf } from '../core/findings/revealing-entry.ts';
 import type { CheckResult, ClusterState, Finding } from '../core/findings/verdict.ts';
 import { eachEntry } from '../core/history/entry-columns.ts';
@@ -16,7 +18,7 @@ import { isCrash, isLoss } from '../core/promises/losses.ts';
 import type { CheckInput } from '../core/seams/checker.ts';
 import { nsPerSecond } from '../core/time.ts';
 import { inStep } from './finding-steps.ts';
-import { completionOfInvocation, storyFaults } from './stories/circumstances.ts';
+import { completionOfInvocation, groupsLeftBy, storyFaults } from './stories/circumstances.ts';
 
 /** A successful operation. */
 interface Served {
@@ -27,6 +29,7 @@ interface Served {
 }
 
 interface Activity {
+  readonly nodes: readonly string[];
   /** In the order of their completions. */
   readonly writes: readonly Served[];
   readonly faults: readonly FaultImpact[];
@@ -39,15 +42,32 @@ const calmWritesMin = 10;
 /** One failover changes the writer once, and a late response twice more. */
 const writerChangesMin = 4;
 const nearbyNs = nsPerSecond;
+const evidenceMax = 8;
 
 export function withClusterStates(result: CheckResult, input: CheckInput): CheckResult {
   if (!result.findings.some(({ kind }) => kind === 'safety')) return result;
   const activity = activityIn(input);
-  const withState = (finding: Finding): Finding => {
-    const clusterState = finding.kind === 'safety' && stateOf(finding, activity, input);
-    return clusterState ? { ...finding, clusterState } : finding;
-  };
+  const violations = result.findings.filter(({ kind }) => kind === 'safety');
+  const states = new Map<Finding, ClusterState | undefined>();
+  const alike = Map.groupBy(violations, (each) => `${each.step} ${signatureOf(each)}`);
+  for (const same of alike.values()) {
+    const state = commonState(same.map((finding) => stateOf(finding, activity, input)));
+    for (const finding of same) states.set(finding, state);
+  }
+  const withState = (finding: Finding): Finding => ({
+    ...finding,
+    ...present({ clusterState: states.get(finding) }),
+  });
   return { ...result, findings: result.findings.map(withState) };
+}
+
+/**
+ * One symptom in one step is taken for one bug. A split brain has effects long after it, but a bug
+ * that needs a start or a new leader shows nowhere else.
+ */
+function commonState(states: readonly (ClusterState | undefined)[]): ClusterState | undefined {
+  if (states.includes('two-writers')) return 'two-writers';
+  return new Set(states).size === 1 ? states[0] : undefined;
 }
 
 function activityIn(input: CheckInput): Activity {
@@ -61,7 +81,7 @@ function activityIn(input: CheckInput): Activity {
   const faults = storyFaults(input).filter(({ source }) => source !== undefined);
   const calm = writes.filter(({ returnNs }) => returnNs < (faults[0]?.fromNs ?? 0));
   const hasOneWriter = calm.length >= calmWritesMin && writerChangesIn(calm) === 0;
-  return { writes, faults, hasOneWriter };
+  return { nodes: input.nodes, writes, faults, hasOneWriter };
 }
 
 function stateOf(
@@ -69,9 +89,10 @@ function stateOf(
   activity: Activity,
   input: CheckInput,
 ): ClusterState | undefined {
-  // The first two entries are the wrong result and the operation that it contradicts.
-  const evidence = finding.entries.slice(0, 2).flatMap((at) => servedAt(at, input.history) ?? []);
-  if (evidence.some((each) => hasTwoWriters(each, activity))) return 'two-writers';
+  const evidence = finding.entries
+    .slice(0, evidenceMax)
+    .flatMap((index) => servedAt(index, input.history) ?? []);
+  if (hasTwoWriters(evidence, activity)) return 'two-writers';
   // Among random faults, any bug meets a restart now and then. And a lost write stays lost,
   // whichever node is the first to show it.
   if (finding.step === undefined || isLoss(finding)) return undefined;
@@ -94,29 +115,36 @@ function servedAt(index: number | undefined, history: History): Served | undefin
 }
 
 /** Where followers forward writes, only a partition shows that two nodes decided by themselves. */
-function hasTwoWriters({ returnNs }: Served, { writes, faults, hasOneWriter }: Activity): boolean {
-  const nearby = writes.filter((write) => Math.abs(write.returnNs - returnNs) < nearbyNs);
-  if (hasOneWriter && writerChangesIn(nearby) >= writerChangesMin) return true;
-  return faults.some(
-    (fault) =>
-      fault.fromNs < returnNs && returnNs < fault.toNs && isWrittenOnTwoSides(fault, writes),
-  );
+function hasTwoWriters(evidence: readonly Served[], activity: Activity): boolean {
+  const { writes, faults, hasOneWriter } = activity;
+  return evidence.some(({ returnNs }) => {
+    const nearby = writes.filter((write) => Math.abs(write.returnNs - returnNs) < nearbyNs);
+    if (hasOneWriter && writerChangesIn(nearby) >= writerChangesMin) return true;
+    return faults
+      .filter(({ fromNs, toNs }) => fromNs < returnNs && returnNs < toNs)
+      .some((fault) => isWrittenOnTwoSides(fault, activity, evidence));
+  });
 }
 
 const writerChangesIn = (writes: readonly Served[]): number =>
   writes.filter(({ node }, index) => index > 0 && node !== writes[index - 1]!.node).length;
 
-/** The key must be the same, because each side of a sharded store has its own keys. */
-function isWrittenOnTwoSides({ sides, source }: FaultImpact, writes: readonly Served[]): boolean {
-  if (sides === undefined) return false;
+/** Each side of a sharded store writes its own keys, so the sides must also share a key. */
+function isWrittenOnTwoSides(
+  fault: FaultImpact,
+  { nodes, writes }: Activity,
+  evidence: readonly Served[],
+): boolean {
+  const { family, source } = fault;
+  if (family !== 'partition' || source!.miss) return false;
+  const sides = groupsLeftBy(fault, nodes);
   const fromNs = source!.start.completion?.timeNs ?? Infinity;
   const toNs = source!.next?.invoke.timeNs ?? Infinity;
   const during = writes.filter(({ callNs, returnNs }) => fromNs < callNs && returnNs < toNs);
-  const isWrittenOn = (side: readonly string[], ofKey: readonly Served[]): boolean =>
-    ofKey.some(({ node }) => side.includes(node));
-  return Map.groupBy(during, ({ key }) => key)
-    .values()
-    .some((ofKey) => sides.filter((side) => isWrittenOn(side, ofKey)).length > 1);
+  const spansSides = (operations: readonly Served[]): boolean =>
+    sides.filter((side) => operations.some(({ node }) => side.includes(node))).length > 1;
+  const byKey = Map.groupBy([...during, ...evidence], ({ key }) => key);
+  return spansSides(during) && byKey.values().some(spansSides);
 }
 
 /** The fault has restarted the witness's node, which has acknowledged no write since. */

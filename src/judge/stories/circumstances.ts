@@ -131,14 +131,21 @@ export function faultInWords(fault: FaultImpact, nodes: readonly string[]): stri
 const namedLinksMax = 4;
 
 /** A partition that leaves no separate groups is named by its links, if they are few. */
-function partitionInWords({ what, touched, sides }: FaultImpact, nodes: readonly string[]): string {
+function partitionInWords(fault: FaultImpact, nodes: readonly string[]): string {
+  const { what, touched } = fault;
   if (touched === undefined) return what;
-  const groups = sides ?? groupsOf(nodes, touched);
+  const groups = groupsLeftBy(fault, nodes);
   if (groups.length >= 2) return `partition ${sidesText(groups)}`;
   const links = [...touched].filter((name) => name.includes('→'));
   const isNamed = nodes.length > 0 && links.length > 0 && links.length <= namedLinksMax;
   return isNamed ? `partition of ${links.join(' ')}` : what;
 }
+
+/** One group of all nodes, unless the fault has cut some off. */
+export const groupsLeftBy = (
+  { sides, touched = new Set() }: FaultImpact,
+  nodes: readonly string[],
+): readonly (readonly string[])[] => sides ?? groupsOf(nodes, touched);
 
 /**
  * Groups of nodes that can reach each other, in at least one direction, over links that are not

@@ -12,9 +12,10 @@ interface Request {
   readonly value?: Value;
 }
 
-export function serveRegisters(journal: Journal<Write>): void {
+export function serveRegisters(journal: Journal<Write>, lockedKeys = new Set<string>()): void {
   const values = new Map(journal.records);
   serve<Request>(({ key, from, value }, reply) => {
+    if (lockedKeys.has(key)) return reply(503, 'the key is locked');
     const current = values.get(key) ?? null;
     if (value === undefined) return reply(200, current);
     if (from !== undefined && from !== current) return reply(200, false);
