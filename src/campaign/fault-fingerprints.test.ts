@@ -50,6 +50,7 @@ test('a failed assertion has one line for all faults, and keeps its lines of 1.3
 test.for<[string, boolean]>([
   [loss, true],
   ['warning set-full lost-element', true],
+  ['invalid set lost-element [after power-loss]', true],
   [`${loss} [after kill]`, false],
   [`${loss} [with two writers]`, false],
   ['invalid set-full lost', false],

@@ -155,13 +155,17 @@ export function namesOf(kind: FailureKind): string[] {
 
 /**
  * Whether a line that excuses nothing may have been written for this failure: it lacks the end of
- * the fingerprint, or takes it for a warning. A line for another fault is about another bug.
+ * the fingerprint, names another checker, or takes it for a warning. A line for another fault is
+ * about another bug.
  */
 export function mayStandFor(line: string, { fingerprint }: FailureKind): boolean {
-  if (!['warning', verdictIn(fingerprint)].includes(verdictIn(line))) return false;
-  if (stateSuffix.test(line) || (faultSuffix.test(line) && faultSuffix.test(fingerprint)))
+  const verdict = verdictIn(fingerprint);
+  if (verdictIn(line) !== 'warning' && (verdict !== 'invalid' || verdictIn(line) !== verdict))
     return false;
-  const symptomOf = (text: string): string => withoutCause(text).slice(verdictIn(text).length);
+  const [fault, ownFault] = [line, fingerprint].map((text) => faultSuffix.exec(text)?.[0]);
+  const isOtherCause = fault !== undefined && ownFault !== undefined && fault !== ownFault;
+  if (stateSuffix.test(line) || isOtherCause) return false;
+  const symptomOf = (text: string): string => withoutCause(text).split(' ').slice(2).join(' ');
   const [broad, whole] = [symptomOf(line), symptomOf(fingerprint)];
   return whole === broad || whole.startsWith(`${broad} `) || whole.startsWith(`${broad}:`);
 }
