@@ -3,6 +3,7 @@
  * These are calls of dsp's assertion library inside the system under test. The run records each
  * failure, and the totals, as marks in the history.
  */
+import { gradeOf } from '../src/core/findings/grades.ts';
 import {
   assertionFailed,
   type FailedNodeAssertion,
@@ -48,7 +49,7 @@ export function assertionFinding(
   return {
     type: 'violated',
     title: typeof message === 'string' ? messageTitle(message) : '',
-    kind: 'safety',
+    ...gradeOf({ harm: 'broken-invariant' }),
     summary: `${kind ?? 'always'} "${message}" ${problem} ${where}${details ? `: ${details}` : ''}`,
     entries,
   };

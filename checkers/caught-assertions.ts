@@ -5,7 +5,6 @@
  */
 import type { Entry } from '../src/core/history/entry.ts';
 import { eachEntry } from '../src/core/history/entry-columns.ts';
-import type { Finding } from '../src/core/findings/verdict.ts';
 import { actionsIn } from '../src/core/history/performed-actions.ts';
 import type { CheckInput } from '../src/core/seams/checker.ts';
 import { undisturbedActions } from './actions/undisturbed.ts';
@@ -26,17 +25,3 @@ export function mayHaveRefused(input: CheckInput, marks: readonly Entry[], node:
     if (requests?.some((request) => /→ 4(?!08|99)\d\d\b/.test(request))) return true;
   return false;
 }
-
-/** Whether the line reports an uncaught error. A thread or worker can die while its node lives. */
-export const reportsUncaught = (line: string): boolean =>
-  /^Node\.js v\d|Exception in (thread|worker process)|\buncaught|\bunhandled|exception was never retrieved/i.test(
-    line,
-  );
-
-/** Downgrades the finding of a logged assertion error to a warning. */
-export const asCaught = (finding: Finding): Finding => ({
-  ...finding,
-  type: 'caught-assertion',
-  kind: 'note',
-  warning: true,
-});

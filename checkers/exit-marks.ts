@@ -1,6 +1,7 @@
 /** The marks that a run writes when a node exits by itself, and when it is ready again. */
 import { fields } from '../src/core/data/fields.ts';
 import type { Entry } from '../src/core/history/entry.ts';
+import type { ProcessExit } from '../src/core/text/exit-crash.ts';
 import { messageTitle } from '../src/core/text/log-message.ts';
 import { shortened } from '../src/core/text/visible-text.ts';
 
@@ -23,21 +24,21 @@ export const jobFinished = 'job-finished';
 export const isCoveredExit = ({ f, value }: Entry): boolean =>
   f === nodeExited && fields(value)['outcome'] === 'restarted';
 
-interface NodeExit {
-  readonly node: string;
-  /** Its exit code or signal, in words. */
-  readonly how: string;
-  /** The line of the node's log that says why; absent if there is none, and in older runs. */
-  readonly error: unknown;
+/** A mark of an older run has no `error`. */
+export function exitOf({ value }: Entry): ProcessExit & { readonly node: string } {
+  const { node, how, error } = fields(value);
+  return {
+    node: typeof node === 'string' ? node : 'without a name',
+    how: typeof how === 'string' ? how : 'unknown how',
+    error: typeof error === 'string' ? error : undefined,
+  };
 }
 
 const shownLengthMax = 300;
 
 /** The node of an exit, and why it exited: as a finding's `title`, and for its summary. */
-export function describeExit({ value }: Entry): Record<'node' | 'title' | 'cause', string> {
-  const exit = (value ?? {}) as Partial<NodeExit>;
-  const { node = 'without a name', how = 'unknown how' } = exit;
-  const error = typeof exit.error === 'string' ? exit.error : '';
+export function describeExit(mark: Entry): Record<'node' | 'title' | 'cause', string> {
+  const { node, how, error = '' } = exitOf(mark);
   // Keep the semicolon. Users list accepted findings in `--known` files, and older ones match the
   // summary up to it.
   const logged = error === '' ? '' : `; it logged: ${shortened(error, shownLengthMax)}`;

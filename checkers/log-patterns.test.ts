@@ -44,32 +44,14 @@ describe('log-patterns', () => {
     });
   });
 
-  test('a node may crash because of its disk, and no other node', () => {
-    const fault: Entry = {
-      ...mark('start', { evidence: { after: { n2: { state: 'dead' } } } }),
-      process: 'nemesis:disk-error',
-      type: 'ok',
-    };
-    const marks = [mark('load'), fault];
-    const panic = 'PANIC:  could not write to log file';
-    expect(checked(wrote(panic), {}, marks)).toMatchObject({ verdict: { verdict: 'valid' } });
-    const other: NodeLog = { node: 'n1', file: 'stderr.log', lines: [panic] };
-    expect(checked([other], {}, marks)).toMatchObject({ verdict: { verdict: 'invalid' } });
-    const patterns = { patterns: 'panic' };
-    expect(checked(wrote(panic), patterns, marks)).toMatchObject({
-      verdict: { verdict: 'invalid' },
-    });
-  });
-
   test.each([
     'panic: runtime error: index out of range [3] with length 3',
     '{"level":"panic","msg":"failed to recover v3 backend from snapshot"}',
     "thread 'main' panicked at src/main.rs:2:5:",
     '2026-12-17 08:04:08.542 UTC [13128] PANIC:  could not write to file "pg_wal/xlogtemp.1"',
-    'fatal error: concurrent map writes',
     'FATAL ERROR: Reached heap limit Allocation failed - JavaScript heap out of memory',
     '# A fatal error has been detected by the Java Runtime Environment:',
-    '[2026-12-17 08:04:08,542] FATAL [KafkaServer id=1] Fatal error during startup. Prepare to shutdown',
+    'FATAL: assertion failed',
     "server: log.c:10: append: Assertion `size > 0' failed.",
     '=== ASSERTION FAILED ===',
     'AssertionError [ERR_ASSERTION]: balance must not be negative',
@@ -105,31 +87,19 @@ describe('log-patterns', () => {
   });
 
   test.each([
-    ['liveness', 'FATAL: cannot reach the primary, giving up'],
-    ['liveness', '{"level":"fatal","msg":"lost the lease"}'],
-    ['liveness', 'FATAL ERROR: Reached heap limit Allocation failed'],
-    ['liveness', 'fatal error: runtime: out of memory'],
-    ['safety', 'fatal error: concurrent map writes'],
-    ['safety', 'FATAL: the index is corrupt'],
-    ['safety', 'FATAL: assertion failed'],
-  ])('a fatal line violates %s: %s', (kind, line) => {
-    expect(checked(wrote(line))).toMatchObject({ verdict: { kind }, findings: [{ kind }] });
+    'WARN a timer was late; this is not fatal',
+    'FATAL: cannot reach the primary, giving up',
+    '{"level":"fatal","msg":"lost the lease"}',
+    'fatal error: none',
+  ])('a word decides nothing, unless a pattern names it: %s', (line) => {
+    expect(checked(wrote(line))).toMatchObject({ verdict: { verdict: 'valid' } });
     expect(checked(wrote(line), { patterns: 'fatal' })).toMatchObject({
       verdict: { kind: 'safety' },
     });
   });
 
-  test.each([
-    [{}, 'FATAL: the database is gone', 'valid'],
-    [{}, 'panic: bad index', 'invalid'],
-    [{ replicated: true }, 'FATAL: the database is gone', 'invalid'],
-  ])('a node of the role %j that logs "%s" is %s', (role, line, verdict) => {
-    const load = mark('load', { roles: [{ nodes: ['n2'], ...role }] });
-    expect(checked(wrote(line), {}, [load])).toMatchObject({ verdict: { verdict } });
-  });
-
-  test('many servers that give up hide no panic', () => {
-    const lines = [...Array.from({ length: 30 }, () => 'FATAL: giving up'), 'panic: bad index'];
+  test('many crashes hide no panic', () => {
+    const lines = [...Array.from({ length: 30 }, () => 'Segmentation fault'), 'panic: bad index'];
     expect(checked(wrote(...lines))).toMatchObject({
       verdict: { kind: 'safety' },
       summary: expect.stringMatching(/panic: bad index$/),
@@ -138,12 +108,12 @@ describe('log-patterns', () => {
 
   test.each([
     ['py-log', 'AssertionError: negative balance'],
-    ['java-assert', 'Exception in thread "main" java.lang.AssertionError: negative balance'],
+    ['java-assert', 'java.lang.AssertionError: negative balance'],
     [
       'rust-unwrap',
       "thread 'main' (_) panicked at r.rs:_: called `Option::unwrap()` on a `None` value",
     ],
-    ['etcd-db-zap', 'failed to open database: invalid database', 'panic: failed to open database'],
+    ['etcd-db-zap', 'failed to open database: invalid database'],
     ['redis-panic', 'Guru Meditation: DEBUG PANIC called at Unix time _ debug.c:_'],
   ])('titles %s by its messages, without stack frames, and reads on', (name, ...titles) => {
     const path = new URL(`../test/fixtures/crashes/${name}.txt`, import.meta.url);
@@ -177,14 +147,11 @@ describe('log-patterns', () => {
       expect(() => logPatternsFrom({ patterns })).toThrow('must be regular expressions');
   });
 
-  test('what a node wrote before the load is not judged, and what it wrote later is', () => {
-    const logs = wrote('FATAL: try again', 'ready', 'panic: no space');
-    const began = (lines: number) => [mark('load', { logLines: { n2: { 'stderr.log': lines } } })];
-    expect(checked(logs, {}, began(1))).toMatchObject({
-      summary: 'node n2 wrote on line 3 of stderr.log: panic: no space',
-      findings: [{ details: { line: 3 } }],
-    });
-    expect(checked(logs, {}, began(3))).toMatchObject({ verdict: { verdict: 'valid' } });
+  test('a crash counts from the first line, and a custom pattern from the load', () => {
+    const logs = wrote('panic: bad index', 'ready');
+    const marks = [mark('load', { logLines: { n2: { 'stderr.log': 2 } } })];
+    expect(checked(logs, {}, marks)).toMatchObject({ findings: [{ details: { line: 1 } }] });
+    expect(checked(logs, { patterns: 'panic' }, marks)).toMatchObject({ findings: [] });
   });
 
   test('nodes that never had load are not judged', () => {
@@ -225,14 +192,21 @@ describe('a logged AssertionError', () => {
   });
 
   test.each([
-    ['no request was refused', [], {}, responded(500)],
-    ['another got a 500 without a fault', [], {}, [...responded(422), ...responded(500)]],
-    ['the node exited', [], {}, [...responded(422), mark('node-exited', { node: 'n2' })]],
-    ['a worker process died', ['Node.js v24.1.0'], {}, responded(422)],
-    ['a thread died', ['Exception in thread Thread-1:'], {}, responded(422)],
-    ['the options name it', [], { patterns: 'AssertionError' }, responded(422)],
-  ])('is a violation if %s', (_, more, options, marks) => {
-    expect(checked(wrote(line, ...more), options, marks)).toMatchObject({
+    ['no request was refused', {}, responded(500)],
+    ['another got a 500 without a fault', {}, [...responded(422), ...responded(500)]],
+    ['the node exited', {}, [...responded(422), mark('node-exited', { node: 'n2' })]],
+    ['the options name it', { patterns: 'AssertionError' }, responded(422)],
+  ])('is a violation if %s', (_, options, marks) => {
+    expect(checked(wrote(line), options, marks)).toMatchObject({
+      verdict: { kind: 'safety' },
+    });
+  });
+
+  test.each([
+    ['a worker process', ['/srv/a.js:1', 'check();', '^', '', line, '', 'Node.js v24.1.0']],
+    ['a thread', ['Exception in thread Thread-1:', 'AssertionError: coupon 17 is used up']],
+  ])('is a violation if %s has died of it', (_, lines) => {
+    expect(checked(wrote(...lines), {}, responded(422))).toMatchObject({
       verdict: { kind: 'safety' },
     });
   });
@@ -245,6 +219,9 @@ test.each([
   ['AssertionError: negative balance', 'restarted', 'invalid'],
 ])('"%s" before an exit with the outcome %s is %s', (line, outcome, verdict) => {
   const roles = [{ name: 'api', nodes: ['n2'], servesClients: true }];
-  const marks = [mark('load', { roles }), mark('node-exited', { node: 'n2', outcome })];
+  const marks = [
+    mark('load', { roles }),
+    mark('node-exited', { node: 'n2', error: line, outcome }),
+  ];
   expect(checked(wrote(line), {}, marks)).toMatchObject({ verdict: { verdict }, findings: [{}] });
 });

@@ -1,5 +1,5 @@
 /**
- * The reports that race detectors, sanitizers and language runtimes write to a node's output.
+ * The reports that race detectors and sanitizers write to a node's output.
  *
  * All reports of one tool begin with the same line, so a title also names the code at fault.
  * Otherwise accepting one race with `--known` would accept every race. Users keep these titles in
@@ -8,7 +8,7 @@
 import { messageTitle } from '../../src/core/text/log-message.ts';
 
 export interface ReportFormat {
-  readonly type: 'data-race' | 'sanitizer-report' | 'thread-exception';
+  readonly type: 'data-race' | 'sanitizer-report';
   /** Matches the first line. */
   readonly begin: RegExp;
   /** Matches the last line. Absent if the first line is all that is needed. */
@@ -18,10 +18,9 @@ export interface ReportFormat {
 }
 
 /** A cheap test that the first line of every report passes. */
-export const mayBeginReport = /DATA RACE|Sanitizer: |: runtime error: |Exception in thread /;
+export const mayBeginReport = /DATA RACE|Sanitizer: |: runtime error: /;
 
 const summaryLine = /SUMMARY: \w+Sanitizer/;
-const pythonException = /^(?:\w+\.)*[A-Z]\w*[a-z]\w*(?::|$)/;
 
 /** The first format that matches applies. */
 export const reportFormats: readonly ReportFormat[] = [
@@ -62,21 +61,6 @@ export const reportFormats: readonly ReportFormat[] = [
     type: 'sanitizer-report',
     begin: /(?<![^\s/])([^\s/:]+):\d+:\d+: runtime error: (.+)/,
     titles: ([, file, problem]) => [`undefined behaviour in ${file}: ${messageTitle(problem!)}`],
-  },
-  {
-    // The JVM.
-    type: 'thread-exception',
-    begin: /Exception in thread "[^"]*" ?(.*)/,
-    titles: ([, exception]) => [messageTitle(exception!) || 'cause unknown'],
-  },
-  {
-    // Python. Of chained exceptions, it prints the root cause first.
-    type: 'thread-exception',
-    begin: /^Exception in thread .+:\s*$/,
-    end: pythonException,
-    titles: (_, body) => [
-      messageTitle(body.find((line) => pythonException.test(line)) ?? '') || 'cause unknown',
-    ],
   },
 ];
 

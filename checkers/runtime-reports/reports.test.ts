@@ -46,8 +46,12 @@ test.for([
 test.for([
   ['java', 'java.lang.IllegalStateException: closed'],
   ['python', 'OSError: closed'],
-])('an uncaught exception of a %s thread is one warning', async ([name, title]) => {
-  expect(await check(outputOf(name!).repeat(2))).toMatchObject({
+])('an uncaught exception of a %s thread is a violation', async ([name, title]) => {
+  expect(await check(outputOf(name!))).toMatchObject({
+    verdict: { verdict: 'invalid' },
+    findings: [{ type: 'thread-exception', title }],
+  });
+  expect(await check(outputOf(name!).repeat(2), { patterns: 'oops' })).toMatchObject({
     verdict: { verdict: 'valid' },
     findings: [{ type: 'thread-exception', warning: true, title }],
   });

@@ -1,9 +1,10 @@
 /**
- * Finds the reports of race detectors and sanitizers, which are violations, and the uncaught
- * exceptions of threads, which are warnings. A program usually continues after either, so its
- * clients may notice nothing.
+ * Finds the reports of race detectors and sanitizers. A program usually continues after one, so its
+ * clients may notice nothing. No fault excuses them, and they count from a node's first start: a
+ * race is reported only once in the life of a process.
  */
 import { stripVTControlCharacters } from 'node:util';
+import { gradeOf } from '../../src/core/findings/grades.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { NodeLog } from '../../src/core/seams/checker.ts';
 import { mayBeginReport, type ReportFormat, reportFormats } from './formats.ts';
@@ -31,13 +32,15 @@ export function* reportFindings(
     const position = `on line ${line} of ${file}`;
     const details = { node, file, line, text: header.input };
     for (const title of format.titles(header, body)) {
-      const common = { type, title, entries: [], details };
-      if (type === 'thread-exception') {
-        const summary = `a thread of node ${node} had an uncaught exception, ${position}: ${title}`;
-        yield { ...common, kind: 'note', warning: true, summary };
-      } else {
-        yield { ...common, kind: 'safety', summary: `node ${node} reported ${position}: ${title}` };
-      }
+      const summary = `node ${node} reported ${position}: ${title}`;
+      yield {
+        type,
+        title,
+        entries: [],
+        details,
+        ...gradeOf({ harm: 'broken-invariant' }),
+        summary,
+      };
     }
   }
 }

@@ -29,7 +29,7 @@ function group(overrides: Partial<MembershipDefinition> = {}) {
     kill: act('kill', running, 'delete'),
     empty: act('empty', running, 'delete'),
     restart: act('start', running, 'add'),
-    holdExits: (node: NodeId) => exits.hold(node),
+    holdExits: (node: NodeId) => exits.hold(node, 'removal'),
   } as unknown as Nodes;
   const definition: MembershipDefinition = {
     list: () => [...members],
@@ -37,7 +37,9 @@ function group(overrides: Partial<MembershipDefinition> = {}) {
     add: (_, { member }) => act('add', members, 'add')(member),
     ...overrides,
   };
-  const exit = (node: NodeId): void => exits.reportOrHold(node, () => log.push(`crash ${node}`));
+  const crash = { symptom: 'exit', casualty: 'process', explanation: [] } as const;
+  const exit = (node: NodeId): void =>
+    exits.reportOrHold(node, crash, () => log.push(`crash ${node}`));
   return { roster: new Roster(definition, { nodes, clock }, {}), clock, members, log, exit };
 }
 

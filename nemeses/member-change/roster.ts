@@ -176,7 +176,7 @@ export class Roster {
   #track(member: NodeId): Leaver {
     const leaver = this.#leavers.get(member) ?? {
       stage: 'requested',
-      releaseExits: this.#nodes.holdExits?.(member),
+      releaseExits: this.#nodes.holdExits?.(member, 'removal'),
     };
     this.#leavers.set(member, leaver);
     return leaver;

@@ -8,6 +8,8 @@
  */
 import { stripVTControlCharacters } from 'node:util';
 import { linesToQuote } from '../redaction/log-lines.ts';
+import type { Crash } from '../core/text/crash-reports.ts';
+import { crashOfExit } from '../core/text/exit-crash.ts';
 import { announcesCrash } from '../core/text/log-message.ts';
 import { stackTraceFilter } from '../core/text/stack-trace.ts';
 import { shortened } from '../core/text/visible-text.ts';
@@ -17,6 +19,15 @@ import { shortened } from '../core/text/visible-text.ts';
  * message.
  */
 export const crashBytesMax = 2 ** 22;
+
+/** The line that says why a process has exited, and the kind of its crash. */
+export function readExit(
+  how: string,
+  outputs: readonly string[],
+): { readonly error: string | undefined; readonly crash: Crash } {
+  const error = crashLineIn(outputs, how);
+  return { error, crash: crashOfExit({ how, error }, outputs) };
+}
 
 /** `outputs` are stderr and stdout since the node's start; `exit` is `exit code 1` or a signal. */
 export function crashLineIn(outputs: readonly string[], exit: string): string | undefined {

@@ -26,7 +26,7 @@ beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'dsp-host-'));
   injector = injectHostFaults({ nodes: [n1], seed: 's' }, () => folder);
   clocks = injector.clocks;
-  disks = injector.disks({ whileDead: (_, act) => act(), mayExit() {} });
+  disks = injector.disks({ whileDead: (_, act) => act(), onDiskFreed() {} });
   node = faultyHost(folder, seededRandom(1));
 });
 afterEach(async () => {
@@ -129,10 +129,10 @@ describe('a faulty disk of a node on this host', () => {
     expect(description).toMatch(/^bit \d+ of f$/);
     expect(await textOf('f')).not.toBe('abcdef');
     expect(await disks.read(n1)).toMatchObject({ damage: [description] });
-    expect(injector.hasFaultyDisk(n1)).toBe(true);
+    expect(injector.diskCauses(n1)).toHaveLength(1);
     await disks.repair(n1);
     expect(await textOf('f')).toBe('abcdef');
-    expect(injector.hasFaultyDisk(n1)).toBe(false);
+    expect(injector.diskCauses(n1)).toEqual([]);
   });
 
   test('is whole again after several bits that were flipped close to each other', async () => {

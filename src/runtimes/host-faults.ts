@@ -5,6 +5,7 @@
  * clock and disk are not affected.
  */
 import { writeFileSync } from 'node:fs';
+import { causesOfDisk } from '../core/faults/excuses.ts';
 import {
   type HostFaults,
   hostFolders,
@@ -58,9 +59,8 @@ export function injectHostFaults(
         };
       },
     },
-    // `whileDead` runs an action while the node is down. `mayExit` marks an exit of the node as
-    // expected.
-    disks: ({ whileDead, mayExit }) => ({
+    // `whileDead` runs an action while the node is down.
+    disks: ({ whileDead, onDiskFreed }) => ({
       losePower: (node) => whileDead(node, async () => host(node).disk.losePower(random)),
       damage: (node) => whileDead(node, async () => host(node).disk.flipAnyBit(random)),
       fail: async (node, errors) =>
@@ -72,7 +72,7 @@ export function injectHostFaults(
         }),
       fill: async (node) => host(node).inject('full', (changed) => (changed.isFull = true)),
       async free(node) {
-        mayExit(node);
+        onDiskFreed(node);
         host(node).change((changed) => (changed.isFull = false));
       },
       slow: async (node, syncMs) =>
@@ -90,9 +90,9 @@ export function injectHostFaults(
       host(node).disk.empty();
       return hasFiles;
     },
-    hasFaultyDisk(node) {
+    diskCauses(node) {
       const { errors, isFull, disk } = host(node);
-      return isFull || errors !== null || disk.damage.length > 0;
+      return causesOfDisk({ isFull, errors, damage: disk.damage });
     },
   };
 }

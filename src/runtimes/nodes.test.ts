@@ -6,7 +6,7 @@ import { clusterSpec, type SpecChanges } from '../../test/support/cluster-spec.t
 import { nodeIds, type NodeId } from '../core/model/ids.ts';
 import { directHealthChecks, type HealthChecks } from './health.ts';
 import { launchedNodes, nodeFolder, type NodeDisks } from './nodes.ts';
-import { openStage, type Stage } from './nodes.fixture.ts';
+import { openStage, type Stage, type StagedNode } from './nodes.fixture.ts';
 
 const [n1, n2, n3] = nodeIds(3) as [NodeId, NodeId, NodeId];
 const never = new AbortController().signal;
@@ -31,6 +31,14 @@ const nodesOn = (
     },
   );
 };
+
+const noSpace = 'cannot append: No space left on device';
+
+function exitWith(staged: StagedNode, how: string, line: string): void {
+  mkdirSync(nodeFolder(folder, staged.node), { recursive: true });
+  writeFileSync(join(nodeFolder(folder, staged.node), 'stderr.log'), `${line}\n`, { flag: 'a' });
+  staged.end(how);
+}
 
 /** Lets all pending promises settle. */
 const turnOfEvents = () => new Promise((resolve) => setImmediate(resolve));
@@ -206,7 +214,11 @@ describe('the exit of a node', () => {
 
   test('is not reported if its disk caused it, and its restart resolves when it exits again', async () => {
     const stage = openStage();
-    await using nodes = nodesOn(stage, {}, { hasFaultyDisk: (node) => node === n1 });
+    await using nodes = nodesOn(
+      stage,
+      {},
+      { diskCauses: (node) => (node === n1 ? ['damage'] : []) },
+    );
     const reported: NodeId[] = [];
     await nodes.startAll(never);
     nodes.onUnexpectedExit((node) => reported.push(node));
@@ -230,11 +242,51 @@ describe('the exit of a node', () => {
     door = closedDoor(n1, n2);
     const restarting = [n1, n2].map((node) => nodes.restart(node).catch(() => {}));
     await turnOfEvents();
-    nodes.mayExit(n1);
+    nodes.onDiskFreed(n1);
     door.open();
     await vi.waitUntil(() => stage.launched.length === 5);
-    for (const each of stage.launched.slice(3)) each.end('exit code 1');
+    for (const each of stage.launched.slice(3)) exitWith(each, 'exit code 1', noSpace);
     await Promise.all(restarting);
+    expect(reported).toEqual([n2]);
+  });
+
+  test('is reported despite a full disk unless it names the disk and is no memory fault', async () => {
+    const stage = openStage();
+    await using nodes = nodesOn(stage, {}, { diskCauses: () => ['full-disk'] });
+    const reported: NodeId[] = [];
+    await nodes.startAll(never);
+    nodes.onUnexpectedExit((node) => reported.push(node));
+    exitWith(stage.launched[0]!, 'exit code 1', noSpace);
+    exitWith(stage.launched[1]!, 'SIGSEGV', noSpace);
+    exitWith(stage.launched[2]!, 'exit code 1', 'lost the lease');
+    await turnOfEvents();
+    expect(reported).toEqual([n2, n3]);
+  });
+
+  test('is reported after the next start, even if it names a full disk', async () => {
+    const stage = openStage();
+    await using nodes = nodesOn(stage);
+    const reported: NodeId[] = [];
+    await nodes.startAll(never);
+    nodes.onUnexpectedExit((node) => reported.push(node));
+    nodes.onDiskFreed(n1);
+    await nodes.restart(n1);
+    exitWith(stage.launched.at(-1)!, 'exit code 1', noSpace);
+    await turnOfEvents();
+    expect(reported).toEqual([n1]);
+  });
+
+  test('is not held back if it is a segmentation fault of a removed member', async () => {
+    const stage = openStage();
+    await using nodes = nodesOn(stage);
+    const reported: NodeId[] = [];
+    await nodes.startAll(never);
+    nodes.onUnexpectedExit((node) => reported.push(node));
+    const releases = [n1, n2].map((node) => nodes.holdExits!(node, 'removal'));
+    stage.launched[0]!.end('exit code 0');
+    stage.launched[1]!.end('SIGSEGV');
+    await turnOfEvents();
+    for (const release of releases) release(true);
     expect(reported).toEqual([n2]);
   });
 });

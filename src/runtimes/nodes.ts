@@ -17,9 +17,10 @@ import type { Disks } from '../core/seams/host-faults.ts';
 import type { ClusterSpec, Nodes } from '../core/seams/runtime.ts';
 import { hostDate } from '../core/time.ts';
 import { createMutex } from '../network/links/mutex.ts';
-import { crashBytesMax, crashLineIn } from './crash-line.ts';
+import { crashBytesMax, readExit } from './crash-line.ts';
 import { relaunching, withWorkers } from './dependent-node.ts';
 import { outputSizes, outputsSince, type OutputSizes } from './error-line.ts';
+import { type DiskCauses, ExitExcuses } from './exit-excuses.ts';
 import { Exits } from './exits.ts';
 import { exitedDuringStartup } from './failed-start.ts';
 import {
@@ -32,7 +33,7 @@ import {
 } from './readiness.ts';
 import { type HealthChecks, type NodeHealth, nodeHealth } from './health.ts';
 import { HeldExits } from './held-exits.ts';
-import type { RunningNode, Launch } from './running-node.ts';
+import { type Launch, notLaunched, type RunningNode } from './running-node.ts';
 import { followsMember, memberOrderOf } from './member-order.ts';
 import { startInOrder } from './start-order.ts';
 import { startupTimesOf } from './startup-times.ts';
@@ -47,8 +48,8 @@ export interface LaunchedNodes extends Nodes, AsyncDisposable {
    * in `ClusterSpec.guard`, to check that it is the run's own.
    */
   startAll(signal: AbortSignal, checkGuarded?: (node: NodeId) => Promise<void>): Promise<void>;
-  /** From now on, an exit of the node's current or starting process is not reported as a crash. */
-  mayExit(node: NodeId): void;
+  /** Its disk is no longer full, but its current or starting process may yet exit because of it. */
+  onDiskFreed(node: NodeId): void;
   /** Kills the node and runs `act` before the node can be started again. */
   readonly whileDead: WhileDead;
 }
@@ -71,7 +72,7 @@ export function launchedNodes(
   spec: ClusterSpec,
   launch: Launch,
   checks: HealthChecks,
-  { hasFaultyDisk = () => false, emptyDisk, onRestarted }: NodeDisks,
+  { diskCauses = () => [], emptyDisk, onRestarted }: NodeDisks,
   onReady: (node: NodeId) => void = () => {},
 ): LaunchedNodes {
   /** The latest process of each node, which may have ended. */
@@ -86,10 +87,9 @@ export function launchedNodes(
   const restarting = new Set<RunningNode>();
   const startingUp = new WeakSet<RunningNode>();
   const killed = new WeakSet<RunningNode>();
-  /**
-   * Processes whose exit is not a crash. A node id stands for the process that is being launched.
-   */
-  const expectedExits = new Set<RunningNode | NodeId | undefined>();
+  /** Jobs, and the processes that dsp has told to end. */
+  const expectedExits = new WeakSet<RunningNode>();
+  const excuses = new ExitExcuses(diskCauses, checks.clock);
   const exits = new Exits(spec, checks.clock);
   const heldExits = new HeldExits();
   const withLock = mutexPerNode(spec.topology.nodes);
@@ -122,15 +122,16 @@ export function launchedNodes(
     const folder = nodeFolder(spec.runFolder, node);
     const before = outputSizes(folder);
     outputAtStart.set(node, before);
-    if (exits.services.includes(node)) expectedExits.delete(node);
-    else expectedExits.add(node);
+    excuses.onStart(node);
+    const isJob = !exits.services.includes(node);
     const started = await launchNode(node);
-    if (expectedExits.has(node)) expectedExits.add(started);
+    if (isJob) expectedExits.add(started);
     running.set(node, started);
     void started.ended.then((status) => {
-      if (expectedExits.has(started) || hasFaultyDisk(node)) return;
-      const error = crashLineIn(outputsOf(started, folder, before, crashBytesMax), status);
-      heldExits.reportOrHold(node, () => {
+      if (expectedExits.has(started) || status === notLaunched) return;
+      const { error, crash } = readExit(status, outputsOf(started, folder, before, crashBytesMax));
+      if (excuses.covers(node, crash)) return;
+      heldExits.reportOrHold(node, crash, () => {
         if (exits.exited(node, status, error)) void exits.tryRestart(node, restart(node, started));
       });
     });
@@ -152,8 +153,9 @@ export function launchedNodes(
       (exits.policyOf(node) !== undefined && (!readyMade || crashed !== undefined));
     const isStartingUp = (started: RunningNode) => startingUp.has(started);
     const onExit = (failed: RunningNode, status: string): void => {
-      if (expectedExits.has(node) || hasFaultyDisk(node)) return;
-      exits.relaunched(node, status, crashLineIn(startupOf(node, failed).output(), status));
+      if (status === notLaunched || !exits.services.includes(node)) return;
+      const { error, crash } = readExit(status, startupOf(node, failed).output());
+      if (!excuses.covers(node, crash)) exits.relaunched(node, status, error);
     };
     const policy = exits.policyOf(node) && { crashed, delayMs: exits.delayMsOf(node) };
     const launchUntilReady = () =>
@@ -205,7 +207,7 @@ export function launchedNodes(
       timeoutMs: spec.readyTimeoutMs + (started.startPeriodMs ?? 0),
       output: () => outputsOf(started, folder, outputAtStart.get(node)!),
       lastError: () => health.lastError(node),
-      hasFaultyDisk: () => hasFaultyDisk(node),
+      hasFaultyDisk: () => diskCauses(node).length > 0,
     };
   };
 
@@ -255,11 +257,11 @@ export function launchedNodes(
     ...(times && { restarts: () => times.restarts() }),
     ...(times && rulesOf(spec).timesStarts && { lastStartMs: (node) => times.lastStartMs(node) }),
     whileDead,
-    mayExit: (node) => void expectedExits.add(running.get(node)).add(node),
+    onDiskFreed: (node) => excuses.onDiskFreed(node),
     areSettled: () => haveSettled(spec, exits.services, health),
     supervision: exits.supervision((node) => running.get(node)!.state(), restart),
     onUnexpectedExit: exits.listen,
-    holdExits: (node) => heldExits.hold(node),
+    holdExits: (node, cause) => heldExits.hold(node, cause),
     startAll(signal, checkGuarded) {
       const order = memberOrderOf(spec, checks.clock);
       const activities = new Map(spec.topology.roles.map(({ name }) => [name, { signs: 0 }]));
@@ -352,9 +354,9 @@ const outputsOf = (
 
 /** The disk faults of a runtime, and the hooks that they need in the nodes' life cycle. */
 export interface DiskInjector {
-  disks(nodes: Pick<LaunchedNodes, 'whileDead' | 'mayExit'>): Disks;
-  /** Whether the node's disk has a fault that may make it exit. */
-  readonly hasFaultyDisk: (node: NodeId) => boolean;
+  disks(nodes: Pick<LaunchedNodes, 'whileDead' | 'onDiskFreed'>): Disks;
+  /** The faults of the node's disk that may excuse an exit. */
+  readonly diskCauses: DiskCauses;
   /**
    * Removes everything from the disk of a dead node. False if it had written nothing there.
    * `readyAt` is the host's date at the end of the node's last startup.

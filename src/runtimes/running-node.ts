@@ -3,6 +3,9 @@ import type { NodeId } from '../core/model/ids.ts';
 import type { NodeState } from '../core/seams/runtime.ts';
 import type { NodeAddress } from '../core/seams/system.ts';
 
+/** The status of a node whose launcher has failed, which ends the run with an error. */
+export const notLaunched = 'not launched';
+
 /** A node that has been started and may not be ready yet. */
 export interface RunningNode {
   readonly isContainer?: true;

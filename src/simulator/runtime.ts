@@ -164,7 +164,7 @@ function openBackend(
     clocks: simulatedClocks(simulation),
     disks: {
       disks: (nodes) => simulatedDisks(simulation, spec, nodes),
-      hasFaultyDisk: (node) => simulation.disk(node).isFaulty,
+      diskCauses: (node) => simulation.disk(node).excusingCauses,
       emptyDisk,
     },
     cluster: {

@@ -40,7 +40,7 @@ test.for<[Record<string, string>, RegExp, string?]>([
   [{ API: 'crashes-once:20', RESTART: 'always' }, /^valid .*restarted-exit$/, faults],
   [{ API: 'crashes:20', RESTART: 'always' }, /^invalid .*restart-loop restarted-exit$/, faults],
   [{ API: 'breaks:50', RESTART: 'always' }, /^invalid .*not-recovered restarted-exit$/],
-  [{ API: 'fails-once', RESTART: 'always' }, /^valid logged-crash restarted-exit$/],
+  [{ API: 'fails-once', RESTART: 'always' }, /^valid restarted-exit$/],
   [{ API: 'fails', RESTART: 'always' }, /api exited during startup: exit code 2/],
   [{ API: 'finishes' }, /api exited during startup: exit code 0/],
   [{ HELPER: 'finishes', RESTART: 'on-failure' }, /^valid$/, faults],

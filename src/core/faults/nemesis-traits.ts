@@ -3,6 +3,7 @@
  * traits instead of listing names. They cannot import `nemeses/`, which injects the faults, and a
  * history may name a nemesis that is custom or no longer exists. Such a nemesis has no traits.
  */
+import type { ExcusingCause } from './excuses.ts';
 
 export interface NemesisTraits {
   /** Its name at the start of a sentence. Defaults to the words of its name. */
@@ -14,8 +15,8 @@ export interface NemesisTraits {
    * hits. `failing`: calls fail or hang until it is healed.
    */
   readonly disk?: 'kept' | 'changed' | 'failing';
-  /** When a correct node may panic: on a bad disk at any time, at a bad call until healing. */
-  readonly excusesPanics?: 'bad-disk' | 'bad-call';
+  /** Its row in the table of excuses, which says how a node that it hits may crash. */
+  readonly excuse?: ExcusingCause;
   /**
    * Why a correct node may forget something. `damage`: one that starts meanwhile may have lost
    * data. `write-errors`: writes may fail. `leaving`: it may reset itself as it leaves the cluster.
@@ -55,7 +56,7 @@ const builtIn = {
   pause: { restartsNoNode: true },
   succession: { exposes: 'kill' },
   membership: { discontinuity: 'leaving' },
-  'member-change': { title: 'Change of members' },
+  'member-change': { title: 'Change of members', excuse: 'removal' },
   upgrade: { disk: 'kept' },
   restart: { disk: 'kept' },
   'slow-link': badLink,
@@ -68,23 +69,23 @@ const builtIn = {
   'disk-damage': {
     exposes: 'damaged-disk',
     disk: 'changed',
-    excusesPanics: 'bad-disk',
+    excuse: 'damage',
     discontinuity: 'damage',
   },
-  'disk-error': { ...badWrite, excusesPanics: 'bad-disk' },
-  'disk-full': { ...badWrite, excusesPanics: 'bad-disk' },
+  'disk-error': { ...badWrite, excuse: 'io-error' },
+  'disk-full': { ...badWrite, excuse: 'full-disk' },
   vanish: { exposes: 'kill' },
   'late-message': { exposes: 'bad-link' },
   failpoint: { discontinuity: 'write-errors' },
   'error-reply': { restartsNoNode: true },
   'crash-point': { exposes: 'kill', isCrash: true, disk: 'changed' },
   'unresolved-name': { title: 'DNS failure' },
-  'failed-call': { ...badWrite, title: 'I/O error', excusesPanics: 'bad-call' },
+  'failed-call': { ...badWrite, title: 'I/O error', excuse: 'io-error' },
   'hung-call': {
     title: 'Stalled I/O',
     exposes: 'hung-disk',
     disk: 'failing',
-    excusesPanics: 'bad-call',
+    excuse: 'hung-disk',
   },
 } satisfies Record<string, NemesisTraits>;
 

@@ -7,34 +7,44 @@ export const nodeFindings: FindingGroup = {
   next: "Read the node's log in `dsp open`.",
   page: 'docs/reference/checkers.md#checkers-of-errors-and-logs',
   types: {
-    'unexpected-exit': 'A node exited although no fault stopped it',
+    'unexpected-exit': {
+      what: 'A node exited although no fault stopped it or excuses the exit',
+      effect: 'graded',
+      whyWarning:
+        'A node that exits on a full disk without a message may log to a file, so the run is `unknown`.',
+    },
     'restarted-exit': {
       what: 'A service exited unexpectedly, and its restart policy brought it back',
       effect: 'warning',
+      whyWarning: "The role's `restart` policy declares that such an exit is acceptable.",
       page: 'docs/reference/systems.md#exits-and-restarts',
     },
     'late-job': {
       what: 'A service exited with status 0 during the load',
       effect: 'warning',
+      whyWarning: 'A program that has finished its work has harmed nobody.',
       next: 'If it is meant to run once, set `job: true` in its role.',
       page: 'docs/reference/systems.md#exits-and-restarts',
     },
     'log-pattern': {
-      what: 'A node logged a panic, a fatal error, a failed assertion, an uncaught exception, or a line that matches your patterns',
+      what: 'A node logged a signal, a panic, a failed assertion, an uncaught exception, or a line that matches your patterns',
       effect: 'graded',
     },
     'logged-crash': {
       what: 'A service logged a crash, and its restart policy brought it back',
       effect: 'warning',
+      whyWarning: "The role's `restart` policy declares that such a crash is acceptable.",
     },
     'caught-assertion': {
       what: 'A service logged a failed assertion and survived, probably while it validated a request',
       effect: 'warning',
+      whyWarning: 'Clients got only 4xx responses, which is how a service rejects bad input.',
     },
     'thread-exception': {
-      what: 'A thread of Java or Python ended with an exception',
-      effect: 'warning',
-      page: 'docs/reference/checkers.md#race-detectors-and-sanitizers',
+      what: 'A thread of a node ended with an uncaught exception',
+      effect: 'graded',
+      whyWarning: 'It is a warning only if your `patterns` declare which lines fail a run.',
+      page: 'docs/reference/checkers.md#crashes',
     },
     'data-race': {
       what: "Go's race detector or ThreadSanitizer reported a data race",

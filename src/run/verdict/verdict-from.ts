@@ -4,6 +4,7 @@
  * weakened if the host was overloaded or the run ended early; the worst remaining result is the
  * verdict.
  */
+import { withOneFindingPerCrash } from '../../../checkers/crashes/one-finding.ts';
 import { wholeNumberIn } from '../../../checkers/availability/marks.ts';
 import { missedFaults } from '../../core/faults/fault-effect.ts';
 import { distinctFindings } from '../../core/findings/distinct-findings.ts';
@@ -88,7 +89,7 @@ export function verdictFrom(
   const usable = hasFailedSetUp ? results.filter(({ pattern }) => pattern === undefined) : results;
   // A finding's story is the text below its headline. `withInsideStory` adds the invariant that
   // broke first.
-  const explained = withInsideStory(usable).map(withShortLines);
+  const explained = withInsideStory(withOneFindingPerCrash(usable, marks)).map(withShortLines);
   const allResults = [...explained, ...recorded, ...patternsCheck(plan, usable, outline.marks)];
 
   // Weaken liveness violations that a late host, a slow client program or an early end may explain.

@@ -38,7 +38,7 @@ const services: Partial<AgentServices> = {
     clocks: injector.clocks,
     disks: {
       // The agent has no control over the nodes' processes, so the hooks for them do nothing extra.
-      ...injector.disks({ whileDead: (_, act) => act(), mayExit() {} }),
+      ...injector.disks({ whileDead: (_, act) => act(), onDiskFreed() {} }),
       empty: (node) => injector.emptyDisk(node),
     },
   }),

@@ -78,17 +78,17 @@ describe('the agent beside the disks of nodes', () => {
     const killed: string[] = [];
     const disks = faults.disks({
       whileDead: (node, act) => (killed.push(node), act()),
-      mayExit() {},
+      onDiskFreed() {},
     });
     await using node = nodeOn(n1);
     await replaceFile(node.files, 'f', Buffer.from('abcdef'));
     const description = await disks.damage(n1);
     expect(await disks.read(n1)).toMatchObject({ damage: [description] });
     for (const each of [n1, n2]) await faults.examine(each);
-    expect([n1, n2].map((id) => faults.hasFaultyDisk(id))).toEqual([true, false]);
+    expect([n1, n2].map((id) => faults.diskCauses(id).length)).toEqual([1, 0]);
     await disks.repair(n1);
     await faults.examine(n1);
-    expect(faults.hasFaultyDisk(n1)).toBe(false);
+    expect(faults.diskCauses(n1)).toEqual([]);
     expect(killed).toEqual([n1, n1]);
     expect(Buffer.from((await node.files.read('f'))!).toString()).toBe('abcdef');
   });

@@ -7,6 +7,7 @@
  * nodes: the same kernel clock, and the same files with the same inode numbers, whichever user owns
  * them. None of that is certain on this host: Docker may run in a virtual machine, or map users.
  */
+import { causesOfDisk, type ExcusingCause } from '../../core/faults/excuses.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { HostFaultInjector } from '../host-faults.ts';
 import type { Agent } from './agent.ts';
@@ -14,13 +15,13 @@ import type { Agent } from './agent.ts';
 export interface ContainerFaults extends HostFaultInjector {
   /**
    * Checks whether the node, which has just ended, may have done so because of its disk, and stores
-   * the result for `hasFaultyDisk`.
+   * the result for `diskCauses`.
    */
   examine(node: NodeId): Promise<void>;
 }
 
 export function containerFaults({ clocks, disks }: Agent): ContainerFaults {
-  const faulty = new Set<NodeId>();
+  const causes = new Map<NodeId, readonly ExcusingCause[]>();
   return {
     // Listed one by one, because an RPC proxy appears to have every member, including the optional
     // `lost` and `check` of a backend's clocks.
@@ -31,9 +32,8 @@ export function containerFaults({ clocks, disks }: Agent): ContainerFaults {
       heal: (node) => clocks.heal(node),
       read: (node) => clocks.read(node),
     },
-    // `whileDead` runs an action while the node is down. `mayExit` announces that the node may
-    // exit.
-    disks: ({ whileDead, mayExit }) => ({
+    // `whileDead` runs an action while the node is down.
+    disks: ({ whileDead, onDiskFreed }) => ({
       fail: (node, errors) => disks.fail(node, errors),
       fill: (node) => disks.fill(node),
       slow: (node, syncMs) => disks.slow(node, syncMs),
@@ -41,19 +41,17 @@ export function containerFaults({ clocks, disks }: Agent): ContainerFaults {
       read: (node) => disks.read(node),
       activity: (node) => disks.activity(node),
       free(node) {
-        mayExit(node);
+        onDiskFreed(node);
         return disks.free(node);
       },
       losePower: (node) => whileDead(node, () => disks.losePower(node)),
       damage: (node) => whileDead(node, () => disks.damage(node)),
       repair: (node) => whileDead(node, () => disks.repair(node)),
     }),
-    hasFaultyDisk: (node) => faulty.has(node),
+    diskCauses: (node) => causes.get(node) ?? [],
     emptyDisk: (node) => disks.empty(node),
     async examine(node) {
-      const { errors, isFull, damage } = await disks.read(node);
-      if (isFull || errors !== null || damage.length > 0) faulty.add(node);
-      else faulty.delete(node);
+      causes.set(node, causesOfDisk(await disks.read(node)));
     },
   };
 }

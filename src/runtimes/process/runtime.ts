@@ -27,7 +27,7 @@ import { AssertionFiles } from '../assertions/real-nodes.ts';
 import { hasHostFaults } from '../capabilities.ts';
 import { clocksOfServers } from '../clocks/clocks.ts';
 import { withoutLeakDetection } from '../clocks/leak-sanitizer.ts';
-import { neverLost, startCluster, type Backend } from '../cluster.ts';
+import { startCluster, type Backend } from '../cluster.ts';
 import { Machines, powerLossGaps } from '../disks/machines.ts';
 import { emptyFolder, hasFileNewerThan } from '../disks/model/empty-folder.ts';
 import { disksOfServers, type DisksOfServers } from '../disks/served/disks-of-servers.ts';
@@ -148,6 +148,8 @@ async function openBackend(
     ),
   );
   const processes = new Map<NodeId, NodeProcess>();
+  const launcherFailed = new AbortController();
+  const onLauncherFailure = (error: Error): void => launcherFailed.abort(error);
   const links = network
     ? proxied
     : await withDatagramsOnHost(proxied, spec, { addressPlan, processes, onSpawn }, resources);
@@ -189,7 +191,11 @@ async function openBackend(
       // The trials of crash images skew no clock, and a traced start costs more.
       const tracing = disks?.images?.hasRestored ? undefined : clocks;
       const whole = { ...mounted, environment, ...daemons, detaches: roleAt(spec, node).daemon };
-      const started = startNodeProcess(whole, supervisor, tracing?.launcher);
+      const started = startNodeProcess(
+        { ...whole, onLauncherFailure },
+        supervisor,
+        tracing?.launcher,
+      );
       processes.set(node, started);
       tracing?.started(node, started.pid);
       return started;
@@ -220,7 +226,7 @@ async function openBackend(
       ...(network ? inOwnNetwork(network) : linkBypassChecks(spec, addressPlan, processes)),
       toxiproxy: proxy,
       ...clientMembers(spec, (node) => addressPlan.client(node)),
-      lost: neverLost,
+      lost: launcherFailed.signal,
     },
   };
 }

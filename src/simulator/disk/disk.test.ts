@@ -175,7 +175,7 @@ describe('after a power failure', () => {
     const disks = simulatedDisks(
       simulation,
       { seed: '1', rules },
-      { whileDead: (_, work) => work(), mayExit() {} },
+      { whileDead: (_, work) => work(), onDiskFreed() {} },
     );
     const losses = new Set<string>();
     for (let round = 0; round < 20; round++) {
@@ -212,7 +212,7 @@ describe('damage to a disk', () => {
     expect(differing(bytes('abcdefghijkl'), disk.read('log')!)).toEqual([bit >> 3]);
     expect(bit).toBeLessThan(4 * 8);
     expect(disk.damage).toEqual([`bit ${bit} of log`]);
-    expect(disk.isFaulty).toBe(true);
+    expect(disk.excusingCauses).toHaveLength(1);
   });
 
   test('is possible anywhere in a file that was synced before it was renamed', () => {
@@ -238,7 +238,7 @@ describe('damage to a disk', () => {
     expect(disk.damage).toEqual(['bit 0 of log']);
     disk.repair();
     expect(textOf(disk, 'log')).toBe('abcdEFGH');
-    expect(disk.isFaulty).toBe(false);
+    expect(disk.excusingCauses).toEqual([]);
   });
 });
 

@@ -6,14 +6,11 @@ import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { LaunchedNodes } from '../../runtimes/nodes.ts';
 import type { Simulation } from '../simulation.ts';
 
-/**
- * `whileDead` kills a node and runs an action before the node can start again. `mayExit` declares
- * that an exit of the node's current process is not a crash.
- */
+/** `whileDead` kills a node and runs an action before the node can start again. */
 export function simulatedDisks(
   simulation: Simulation,
   spec: Pick<ClusterSpec, 'seed' | 'rules'>,
-  { whileDead, mayExit }: Pick<LaunchedNodes, 'whileDead' | 'mayExit'>,
+  { whileDead, onDiskFreed }: Pick<LaunchedNodes, 'whileDead' | 'onDiskFreed'>,
 ): Disks {
   const damageRandom = seededRandom(spec.seed).fork('disk-damage');
   const errorsRandom = seededRandom(spec.seed).fork('disk-errors');
@@ -34,7 +31,7 @@ export function simulatedDisks(
       simulation.disk(node).fill();
     },
     async free(node) {
-      mayExit(node);
+      onDiskFreed(node);
       simulation.disk(node).isFull = false;
     },
     async slow(node, syncMs) {

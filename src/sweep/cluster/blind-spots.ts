@@ -1,7 +1,6 @@
 /** Lists what a whole sweep does not test, although no step was left out for it. */
 import { statSync } from 'node:fs';
 import { workloads } from '../../../workloads/registry.ts';
-import { nemesesWith } from '../../core/faults/nemesis-traits.ts';
 import { diskModelOf } from '../../core/faults/disk-model.ts';
 import { usesEnv } from '../../core/model/roles.ts';
 import { snapshotInstalled } from '../../core/model/system-events.ts';
@@ -56,8 +55,8 @@ export function blindSpots(cluster: SweptSystem): UntriedSteps {
   if (whyNotInjectable('power-loss', undefined, cluster) === undefined) {
     spots.push(...lossesOfOtherModels(cluster), ...copiedFolders(cluster));
     const badDisks = untriedStep('bad-disks', 'bad disks', 'a node may refuse to run on one');
-    const untried = nemesesWith(({ excusesPanics }) => excusesPanics === 'bad-disk').filter(
-      (name) => resolved.nemeses.every(({ family }) => family !== name),
+    const untried = ['disk-damage', 'disk-error', 'disk-full'].filter((name) =>
+      resolved.nemeses.every(({ family }) => family !== name),
     );
     const fault = untried.join() === 'disk-full' ? 'full disks' : badDisks.fault;
     if (untried.length > 0)

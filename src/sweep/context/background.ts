@@ -34,7 +34,7 @@ class Background {
     const controls = this.#controls;
     const { faultNodes, holdExits } = controls.environment;
     const dead = faultNodes.filter((node) => controls.record.crashed.has(node));
-    const releases = dead.map((node) => holdExits?.(node));
+    const releases = dead.map((node) => holdExits?.(node, 'failed-start'));
     this.#begin(async () => {
       const { type, value } = await controls.faults.heal(family);
       const { after = {} } = evidenceOf(value);

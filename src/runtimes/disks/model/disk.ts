@@ -6,6 +6,7 @@
  * take a file name. Programs that use `node:fs` use `tree`, through the methods that take a file or
  * folder object.
  */
+import { causesOfDisk, type ExcusingCause } from '../../../core/faults/excuses.ts';
 import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 import type { Random } from '../../../core/random.ts';
 import type { DiskErrors, DiskHits } from '../../../core/seams/host-faults.ts';
@@ -239,9 +240,9 @@ export class SimulatedDisk {
     this.#errors = { ...errors, random, met: 0 };
   }
 
-  /** Whether the disk has a fault because of which a program may refuse to run. */
-  get isFaulty(): boolean {
-    return this.isFull || this.#errors !== undefined || this.damage.length > 0;
+  /** The faults because of which a program may refuse to run. */
+  get excusingCauses(): ExcusingCause[] {
+    return causesOfDisk({ isFull: this.isFull, errors: this.#errors ?? null, damage: this.damage });
   }
 
   /** The flipped bits: `bit 1234 of log`. */

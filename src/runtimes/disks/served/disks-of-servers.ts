@@ -7,6 +7,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
+import type { ExcusingCause } from '../../../core/faults/excuses.ts';
 import { environmentError } from '../../../core/errors.ts';
 import { diskModelOf } from '../../../core/faults/disk-model.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
@@ -146,11 +147,17 @@ export function serveDisks(
   );
   const of = (node: NodeId) => processes.get(node)!;
   const diskOf = (node: NodeId) => of(node).disk;
-  /** The nodes whose disks have injected errors or damage. */
-  const faulty = new Set<NodeId>();
+  const damaged = new Set<NodeId>();
+  const failing = new Set<NodeId>();
   const full = new Set<NodeId>();
   const firstStarts = new FirstStarts(spec, of, machines);
   const callFaults = trackedCallFaults(diskOf);
+  const nodesByCause = (): [ExcusingCause, readonly NodeId[]][] => [
+    ['damage', [...damaged]],
+    ['full-disk', [...full]],
+    ['io-error', [...failing, ...callFaults.affected('fail')]],
+    ['hung-disk', callFaults.affected('hold')],
+  ];
   const syncReturns = new SyncReturns();
   const lines = new NodeLines(spec, diskOf);
   const images = imageFolderOf && new ClusterImages({ topology, machines, diskOf, imageFolderOf });
@@ -160,7 +167,8 @@ export function serveDisks(
     of,
     useTracer: (tracer) => syncReturns.useTracer(tracer),
     firstStarts,
-    hasFaultyDisk: (node) => faulty.has(node) || full.has(node) || callFaults.affects(node),
+    diskCauses: (node) =>
+      nodesByCause().flatMap(([cause, nodes]) => (nodes.includes(node) ? [cause] : [])),
     async emptyDisk(node) {
       const { disk, prefix } = of(node);
       await disk.open();
@@ -176,31 +184,31 @@ export function serveDisks(
       void of(node)
         .disk.ready()
         .catch(() => {}),
-    // `whileDead` runs an action while the node is down. `mayExit` marks an exit of the node as
-    // expected.
-    disks: ({ whileDead, mayExit }) => ({
+    // `whileDead` runs an action while the node is down.
+    disks: ({ whileDead, onDiskFreed }) => ({
       losePower: (node, state) =>
         machines.losePower(node, () => whileDead(node, () => of(node).disk.losePower(state))),
       damage: (node, request = {}) =>
         whileDead(node, async () => {
-          faulty.add(node);
+          damaged.add(node);
           return of(node).disk.damage(request);
         }),
       async fail(node, errors) {
-        faulty.add(node);
+        failing.add(node);
         await of(node).disk.fail(errors);
       },
       repair: (node) =>
         whileDead(node, async () => {
           await of(node).disk.repair();
-          faulty.delete(node);
+          damaged.delete(node);
+          failing.delete(node);
         }),
       async fill(node) {
         full.add(node);
         await of(node).disk.fill(true);
       },
       async free(node) {
-        mayExit(node);
+        onDiskFreed(node);
         await of(node).disk.fill(false);
         full.delete(node);
       },
@@ -210,7 +218,7 @@ export function serveDisks(
       },
       heal: (node) => of(node).disk.heal(),
       read: (node) => of(node).disk.read(),
-      fileKinds: fileKindsOf(of, whileDead, faulty),
+      fileKinds: fileKindsOf(of, whileDead, damaged),
       writeCounts: (node) => of(node).disk.writeCounts(),
       activity: (node) => of(node).disk.activity(),
       firstStartOf: (node) => firstStarts.of(node),

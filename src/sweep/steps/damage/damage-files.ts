@@ -39,7 +39,7 @@ export async function damageFiles(
     const node = new DamagedNode(controls, role, await controls.membersOf(role));
     const request = await requestFor(node, name, pattern, round);
     if (request === undefined) return;
-    const releaseExits = holdExits?.(node.id);
+    const releaseExits = holdExits?.(node.id, 'damage');
     const lags = request.needsSettledData && node.mayLead && node.mayKill('majority');
     const description = await (lags ? damageWithLag : damageAtRest)(node, request);
     if (description !== undefined) {

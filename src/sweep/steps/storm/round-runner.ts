@@ -104,7 +104,9 @@ export class RoundRunner {
    * is not a crash, unless it fails again when the round has healed its other faults.
    */
   async #restart(family: string, tolerated: readonly NodeId[]): Promise<void> {
-    const releases = tolerated.map((node) => this.#controls.environment.holdExits?.(node));
+    const releases = tolerated.map((node) =>
+      this.#controls.environment.holdExits?.(node, 'failed-start'),
+    );
     const { after = {} } = evidenceOf((await this.#heal(family)).value);
     for (const [index, node] of tolerated.entries()) releases[index]?.(after[node] === 'dead');
   }

@@ -3,13 +3,7 @@ import type { NodeId } from '../../../../core/model/ids.ts';
 import type { CallFaults, CallFaultWay } from '../../../../core/seams/host-faults.ts';
 import type { DiskProcess } from '../disk-process.ts';
 
-interface TrackedCallFaults extends CallFaults {
-  affects(node: NodeId): boolean;
-}
-
-export function trackedCallFaults(
-  diskOf: (node: NodeId) => DiskProcess['disk'],
-): TrackedCallFaults {
+export function trackedCallFaults(diskOf: (node: NodeId) => DiskProcess['disk']): CallFaults {
   const affected = { fail: new Set<NodeId>(), hold: new Set<NodeId>() };
   // A node counts from the start, because its exit may be noticed before its disk has replied.
   const track = async <Result>(
@@ -29,7 +23,6 @@ export function trackedCallFaults(
     holdAt: (node, call) => track('hold', node, diskOf(node).holdAt(call)),
     release: (node) => diskOf(node).releaseCalls(),
     affected: (way) => [...affected[way]],
-    affects: (node) => affected.fail.has(node) || affected.hold.has(node),
     forget: (way, node) => void affected[way].delete(node),
   };
 }

@@ -4,11 +4,11 @@ import type { FileKinds } from '../../../../core/seams/host-faults.ts';
 import type { LaunchedNodes } from '../../../nodes.ts';
 import type { DiskProcess } from '../disk-process.ts';
 
-/** `faulty` has the nodes that may exit because of their disk. */
+/** `damaged` has the nodes that may exit because of their files. */
 export const fileKindsOf = (
   of: (node: NodeId) => DiskProcess,
   whileDead: LaunchedNodes['whileDead'],
-  faulty: Set<NodeId>,
+  damaged: Set<NodeId>,
 ): FileKinds => ({
   list: (node) => of(node).disk.fileKinds(),
   hasCopy: (node) => of(node).disk.hasCopy(),
@@ -16,6 +16,6 @@ export const fileKindsOf = (
   restoreCopy: (node) => whileDead(node, () => of(node).disk.restoreCopy()),
   async dropCopy(node) {
     await of(node).disk.dropCopy();
-    faulty.delete(node);
+    damaged.delete(node);
   },
 });

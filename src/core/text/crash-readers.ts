@@ -1,0 +1,155 @@
+/** Reads the crash reports that have several lines, to find their failed condition. */
+import { announcesCrash } from './log-message.ts';
+
+export interface CrashReading {
+  /** How many lines the report has, as far as they could be mistaken for another report. */
+  readonly length: number;
+  /** What failed. Defaults to the first line. */
+  readonly message?: string;
+  /** The other lines that say why, such as the causes of an exception. No stack frames. */
+  readonly causes?: readonly string[];
+  /** The function that crashed, if the message is the same for many bugs. */
+  readonly culprit?: string | undefined;
+  /** The signal behind it, if only a further line names that. */
+  readonly signal?: string | undefined;
+  readonly endsProcess?: boolean;
+}
+
+/** `lines` begin with the report's first. Returns undefined if they are no report after all. */
+export type ReadCrash = (
+  lines: readonly string[],
+  before: readonly string[],
+) => CrashReading | undefined;
+
+/** The index of the first match among the `count` lines after the first; 0 if there is none. */
+const indexWithin = (lines: readonly string[], count: number, pattern: RegExp): number =>
+  lines.slice(1, count + 1).findIndex((line) => pattern.test(line)) + 1;
+
+/**
+ * For a message that continues on the next line with words, if that matches `pattern`. By default,
+ * the first line must announce a continuation. With `alone`, the next line is the whole message.
+ */
+export const withNextLine =
+  (pattern?: RegExp, use?: 'alone'): ReadCrash =>
+  (lines) => {
+    const index = indexWithin(lines, 3, /[\p{L}\d]/u);
+    const first = lines[0]!;
+    const next = lines[index]!;
+    if (index === 0 || !(pattern?.test(next) ?? announcesCrash(first))) return { length: 1 };
+    return {
+      length: index + 1,
+      message: use === 'alone' ? next.trim() : `${first} ${next.trim()}`,
+      signal: /^# +(SIG[A-Z]+) /.exec(next)?.[1],
+    };
+  };
+
+/** A panic without the stacks of goroutines was recovered, and logged by the program. */
+export const goPanic: ReadCrash = (lines) => {
+  const stack = indexWithin(lines, 30, /^goroutine \d+ |^runtime stack:|^panic: /);
+  if (stack === 0 || lines[stack]!.startsWith('panic: ')) return { length: 1 };
+  const causes = lines.slice(1, stack).filter((line) => line !== '');
+  // A deferred function may panic too. The first panic is the cause.
+  const isNested = causes.some((line) => /^\s+panic: /.test(line));
+  const signal = isNested ? undefined : /^\[signal (SIG[A-Z]+)/m.exec(causes.join('\n'))?.[1];
+  const isGeneric = signal !== undefined || lines[0]!.includes('runtime error: ');
+  const culprit = isGeneric ? goCulprit(lines.slice(stack + 1)) : undefined;
+  return { length: stack + 1, causes, signal, culprit, endsProcess: true };
+};
+
+export const goFatalError: ReadCrash = (lines, before) => {
+  const reading = goPanic(lines, before);
+  return reading?.endsProcess ? reading : undefined;
+};
+
+const goCulprit = (stack: readonly string[]): string | undefined =>
+  stack
+    .slice(0, 40)
+    .map((line) => /^([\w./*()[\]-]+)\([^()]*\)$/.exec(line)?.[1])
+    .find((name) => name !== undefined && !/^(runtime\.|internal\/|panic$)/.test(name));
+
+/** A logger such as zap writes the message, and then panics with it. */
+export const loggedPanic: ReadCrash = (lines, before) => {
+  const index = indexWithin(lines, 60, /^panic: /);
+  const repeated = lines[index]!;
+  if (index === 0 || !lines[0]!.includes(repeated.slice('panic: '.length))) return { length: 1 };
+  const panic = goPanic(lines.slice(index), before)!;
+  if (!panic.endsProcess) return { length: 1 };
+  return { length: index + panic.length, causes: [repeated], endsProcess: true };
+};
+
+export const rustPanic: ReadCrash = (lines, before) => ({
+  ...withNextLine()(lines, before)!,
+  endsProcess: lines[0]!.includes("thread 'main'"),
+});
+
+/** Also reads .NET's, whose inner exceptions begin with an arrow. */
+export const javaException: ReadCrash = (lines) => {
+  const length = indexWithin(lines, lines.length, /^(?!\s|Caused by: )/) || lines.length;
+  const thrown = lines[0]!.replace(/^.*Exception in thread "[^"]*" ?/, '') || 'cause unknown';
+  const causes = lines.slice(1, length).filter((line) => /^Caused by: |^ ---> /.test(line));
+  return {
+    length,
+    message: withRootCause(thrown, causes.at(-1)?.replace(/^Caused by: |^ ---> /, '')),
+    causes: [thrown, ...causes],
+    endsProcess: lines[0]!.includes('Exception in thread "main"'),
+  };
+};
+
+const withRootCause = (thrown: string, root: string | undefined): string =>
+  root === undefined ? thrown : `${thrown}, caused by ${root}`;
+
+const pythonException = /^(?:\w+\.)*[A-Z]\w*[a-z]\w*(?::|$)/;
+const tracebackHeader = /^Traceback \(most recent call last\):/;
+
+/** Of chained exceptions, Python prints the root cause first. */
+export const pythonTraceback: ReadCrash = (lines) => {
+  const hasTraceback = lines.slice(0, 4).some((line) => tracebackHeader.test(line));
+  if (!hasTraceback && !lines[0]!.startsWith('Exception ')) return undefined;
+  const exceptions: string[] = [];
+  let length = 1;
+  for (const [index, line] of lines.entries()) {
+    if (index === 0 || !pythonException.test(line)) continue;
+    exceptions.push(line);
+    length = index + 1;
+    if (!/^(During handling of|The above exception)/.test(lines[index + 2] ?? '')) break;
+  }
+  // The stop signal of some servers is SIGINT.
+  if (exceptions.at(-1) === 'KeyboardInterrupt') return undefined;
+  const root = exceptions.length > 1 ? exceptions[0] : undefined;
+  return {
+    length,
+    message: withRootCause(exceptions.at(-1) ?? 'cause unknown', root),
+    causes: exceptions,
+  };
+};
+
+/** Node.js prints a position, the source line, a caret, what was thrown, and its version. */
+export const nodeException: ReadCrash = (lines, before) => {
+  if (!/:\d+$/.test(before.at(-2) ?? '')) return undefined;
+  const end = indexWithin(lines, lines.length, /^Node\.js v\d|^\s*\^+\s*$/);
+  if (!lines[end]!.startsWith('Node.js')) return undefined;
+  const thrown = lines.slice(1, end).filter((line) => /\S/.test(line) && !/^\s+at /.test(line));
+  const count = announcesCrash(thrown[0] ?? '') ? 2 : 1;
+  const message = thrown.slice(0, count).join(' ') || 'cause unknown';
+  return { length: end + 1, message, causes: thrown.slice(count) };
+};
+
+export const erlangError: ReadCrash = (lines) => {
+  const isSupervised = lines[0]!.includes('crasher:');
+  const index = indexWithin(lines, 8, isSupervised ? /\bexception (error|exit|throw): / : /\{/);
+  if (isSupervised && !lines[index]!.includes('exception error: ')) return undefined;
+  return { length: index + 1, message: lines[index]!.trim() };
+};
+
+/** Redis describes the client before it names the condition. */
+export const redisAssertion: ReadCrash = (lines) => {
+  const index = indexWithin(lines, 200, /==> .* is not true/);
+  const causes = lines.slice(1, index).filter((line) => line.includes('=== ASSERTION FAILED'));
+  return { length: index + 1, message: lines[index]!.replace(/^.*==> /, ''), causes };
+};
+
+export const redisSignal: ReadCrash = (lines) => {
+  const index = indexWithin(lines, 12, /^EIP:/);
+  const culprit = index === 0 ? undefined : /\((\w+)\+0x/.exec(lines[index + 1] ?? '')?.[1];
+  return { length: 1, culprit };
+};
