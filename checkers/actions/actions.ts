@@ -7,6 +7,7 @@
  * The evidence is in the history's marks, the entries that dsp itself records beside the clients'
  * operations. Each rule below yields parts (a verdict with a summary), and the worst part decides.
  */
+import { gradeOf } from '../../src/core/findings/grades.ts';
 import { largestGroup } from '../../src/core/data/largest-group.ts';
 import { type ActionMarks, actionMarks } from '../../src/core/model/action-marks.ts';
 import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
@@ -97,8 +98,7 @@ const warning = (
 ): Finding => ({
   type: String(type),
   title: String(title),
-  kind: 'note',
-  warning: true,
+  ...gradeOf({ harm: 'none' }),
   summary: String(message),
   entries: [operations.find((each) => each.id === id)?.index ?? index],
 });

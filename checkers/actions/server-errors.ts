@@ -2,6 +2,7 @@
  * Reports server errors that no fault explains. They violate no guarantee, so they are warnings. If
  * most actions get a server error or no response, the run has tested little and is `unknown`.
  */
+import { gradeOf } from '../../src/core/findings/grades.ts';
 import { largestGroup } from '../../src/core/data/largest-group.ts';
 import { type Finding, unknown, valid } from '../../src/core/findings/verdict.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
@@ -97,8 +98,7 @@ function warningOf(
   return {
     type: 'server-error',
     title,
-    kind: 'note',
-    warning: true,
+    ...gradeOf({ harm: 'none' }),
     summary: `${action.action} got ${problem} in ${grouped(affected.length)} of ${grouped(attempts)} attempts with no fault on their path: ${example}${logged === undefined ? '' : `; ${logged}`}`,
     entries: affected.slice(0, entriesMax).map(({ index }) => index),
   };

@@ -154,7 +154,7 @@ describe('half done', () => {
       'failed',
       'ok',
       [holding(orders, [200]), holding(charges, [200], { count: 0, failed: 1 })],
-      'warning',
+      'invalid',
     ],
     [
       'got no response',
@@ -162,7 +162,19 @@ describe('half done', () => {
       [holding(orders, [200]), holding(charges, [200], { count: 0, unconfirmed: 1 })],
       'valid',
     ],
-    ['is all that happened', 'info', [holding(charges, [200])], 'warning'],
+    ['is all that happened, and has a key', 'info', [holding(charges, [200])], 'warning'],
+    [
+      'is all that happened, and has made an object',
+      'info',
+      [holding(charges, [200], { receipt: 'acted' })],
+      'invalid',
+    ],
+    [
+      'is all that happened, and may be a query',
+      'info',
+      [holding(charges, [200], { receipt: 'unclear' })],
+      'unknown',
+    ],
   ])('grades a call that %s', async (_, type, locations, grade) => {
     const history = learned([orders, charges]).perform([200], { type });
     expect(await history.settle(locations).grade()).toBe(grade);
@@ -191,6 +203,7 @@ describe('done twice', () => {
     ['equal rows of a queue', { ...orders, isQueue: true }, twice, 'valid'],
     ['calls that each made an object', charges, { ...twice, hasTwoResults: true }, 'invalid'],
     ['calls with one response', charges, twice, 'warning'],
+    ['calls with empty responses', charges, { ...twice, hasUnclearResults: true }, 'unknown'],
     ['mails', mails, twice, 'warning'],
   ])('grades two %s after a fault', async (_, location, effect, grade) => {
     const history = learned([location]).perform([200]);

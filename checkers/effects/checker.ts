@@ -4,13 +4,8 @@
  * what it has checked, and what it could not.
  */
 import { effectNotes } from '../../src/core/findings/effect-notes.ts';
-import {
-  type CheckResult,
-  type Finding,
-  invalid,
-  unknown,
-  valid,
-} from '../../src/core/findings/verdict.ts';
+import { type Harm, verdictOf } from '../../src/core/findings/grades.ts';
+import { type CheckResult, type Finding, unknown, valid } from '../../src/core/findings/verdict.ts';
 import { eachEntry } from '../../src/core/history/entry-columns.ts';
 import { effectsChecker } from '../../src/core/model/effects.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
@@ -21,6 +16,7 @@ import { checkedLines, untestedLines } from './coverage.ts';
 import { EffectJudge, type StepFlaw } from './judge.ts';
 import { fields } from '../../src/core/data/fields.ts';
 import type { EffectIntents } from '../../src/core/model/intent.ts';
+import { gradeWith, preventsPass } from '../intent/caveats.ts';
 import { scopeOf } from '../intent/damage.ts';
 import { notesOnIntent } from '../intent/notes.ts';
 import { dispensableIn, proposedLines } from '../intent/proposals.ts';
@@ -55,10 +51,11 @@ export function effectsFrom(options: RawCheckerOptions): NamedChecker {
 
 function resultOf(judge: EffectJudge, isOnlyCheck: boolean): CheckResult {
   const violations = findingsOf([...judge.violations.values()], judge);
+  const guesses = findingsOf([...judge.guesses.values(), ...longOpen(judge)], judge);
   const checked = checkedLines(judge);
   const findings = [
     ...violations,
-    ...findingsOf([...judge.guesses.values(), ...longOpen(judge)], judge),
+    ...guesses,
     ...checked.map((text) => noteOf(effectNotes.checked, text)),
     ...notesOnIntent(
       judge.declared,
@@ -68,8 +65,8 @@ function resultOf(judge: EffectJudge, isOnlyCheck: boolean): CheckResult {
     ...untestedLines(judge).map((text) => noteOf(effectNotes.untested, text)),
   ];
   const result = { checker: effectsChecker, findings };
-  const [first] = violations;
-  if (first) return { ...result, verdict: invalid('safety'), summary: first.summary };
+  const worst = violations[0] ?? guesses.find(({ undecided }) => undecided);
+  if (worst) return { ...result, verdict: verdictOf(findings), summary: worst.summary };
   const [awaited] = judge.awaited;
   if (awaited) {
     const summary = `${sentenceOf(awaited)}, and the run did not wait for it to finish`;
@@ -93,7 +90,7 @@ function longOpen({ open, lastCensus }: EffectJudge): readonly StepFlaw[] {
   if (lastCensus === undefined) return [];
   const limitNs = lastCensus.timeNs - lastCensus.boundSeconds * nsPerSecond;
   return open.filter(
-    ({ caveat, actions }) => caveat !== undefined && actions[0].returnNs < limitNs,
+    ({ caveat, actions }) => !preventsPass(caveat) && actions[0].returnNs < limitNs,
   );
 }
 
@@ -115,6 +112,14 @@ const leads = {
   'overwritten-under-lease': 'based on an old read',
 } as const;
 
+const harms = {
+  'half-done': 'loss',
+  'acknowledged-but-lost': 'loss',
+  'took-effect-twice': 'duplicate',
+  'write-not-read': 'wrong-result',
+  'overwritten-under-lease': 'loss',
+} as const satisfies Record<StepFlaw['type'], Harm>;
+
 /** The title of a stale read names both of its actions already. */
 const scopeOfFlaw = ({ actions, damage }: StepFlaw): string | undefined =>
   damage && !damage.stale ? scopeOf([actions[0].action], damage) : undefined;
@@ -124,7 +129,14 @@ function findingsOf(flaws: readonly StepFlaw[], judge: EffectJudge): Finding[] {
   const { lastCensus, violations, open } = judge;
   const dispensable = dispensableIn([...violations.values(), ...open].map(({ damage }) => damage));
   const groups = Map.groupBy(flaws, (flaw) =>
-    [flaw.step, flaw.type, flaw.subject, flaw.actions[0].action, scopeOfFlaw(flaw)].join('\n'),
+    [
+      flaw.step,
+      flaw.type,
+      flaw.subject,
+      flaw.actions[0].action,
+      scopeOfFlaw(flaw),
+      flaw.caveat?.kind,
+    ].join('\n'),
   );
   return Array.from(groups.values(), (group) => {
     const flaw = group[0]!;
@@ -134,13 +146,13 @@ function findingsOf(flaws: readonly StepFlaw[], judge: EffectJudge): Finding[] {
     const declarations = damage ? proposedLines(damage, judge.intentsOf(action), dispensable) : [];
     const count = `${counted(group.length, `${action} action`)} ${group.length === 1 ? 'is' : 'are'}`;
     const after = mayHeal ? ` after ${lastCensus!.boundSeconds} s` : '';
-    const guess = caveat === undefined ? '' : `; this is a guess, because ${caveat}`;
+    const guess = caveat === undefined ? '' : `; this is a guess, because ${caveat.reason}`;
     // `once` reports these types too, and one line of a `--known` file must cover both.
     const isSharedType = type === 'took-effect-twice' || type === 'acknowledged-but-lost';
     return {
       type,
       title: isSharedType && caveat === undefined ? action : `${action} ${subject}`.trim(),
-      ...(caveat === undefined ? { kind: 'safety' } : { kind: 'note', warning: true }),
+      ...gradeWith(harms[type], caveat),
       ...(scope !== undefined && { scope }),
       ...(declarations.length > 0 && { declarations }),
       step,

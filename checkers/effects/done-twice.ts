@@ -4,7 +4,8 @@
  * what their consumers do decides.
  */
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
-import { gradeRepetition } from '../intent/grades.ts';
+import { type EffectCaveat, harmless, preventsPass } from '../intent/caveats.ts';
+import { gradeRepetition, type Repetition } from '../intent/grades.ts';
 import type { Intents } from '../intent/intents.ts';
 import type { Flaw } from './flaw.ts';
 import type { UsualAction, UsualEffect } from './usual.ts';
@@ -19,7 +20,8 @@ export function doneTwice(
 ): Flaw | undefined {
   const flaws = effects.flatMap((usual) => repetitionOf(action, usual, intents, isCalm) ?? []);
   const certain = flaws.filter(({ caveat }) => caveat === undefined);
-  if (certain.length < 2) return certain[0] ?? flaws[0];
+  if (certain.length < 2)
+    return certain[0] ?? flaws.find(({ caveat }) => preventsPass(caveat)) ?? flaws[0];
   // The fingerprint names them all, so that accepting one does not hide another.
   const repeated = certain.flatMap(({ damage }) => damage!.repeated!);
   return { ...certain[0]!, damage: { ...certain[0]!.damage!, repeated } };
@@ -39,11 +41,11 @@ function repetitionOf(
   // are mails. An order of two tickets has two equal rows too.
   const isWithoutFault = isCalm && (effect.hasTwoSenders === true || location.kind === 'mail');
   if (effect.count <= usual.count && !isWithoutFault) return undefined;
-  const repetition = {
+  const repetition: Repetition = {
     effect: effectAt(location),
     isAcknowledged: action.outcome === 'ok',
     isWithoutFault,
-    hasTwoResults: effect.hasTwoResults === true,
+    receipt: effect.hasTwoResults ? 'acted' : effect.hasUnclearResults && 'unclear',
     uncertainty: uncertaintyOf(usual, isWithoutFault),
   };
   const graded = gradeRepetition(repetition, intents);
@@ -63,7 +65,7 @@ function repetitionOf(
 function uncertaintyOf(
   { location, isUniform }: UsualEffect,
   isWithoutFault: boolean,
-): string | undefined {
-  if (location.traits.isGuess) return 'no foreign key links them to the action';
-  return isUniform || isWithoutFault ? undefined : 'their number varies without a fault';
+): EffectCaveat | undefined {
+  if (location.traits.isGuess) return harmless('no foreign key links them to the action');
+  return isUniform || isWithoutFault ? undefined : harmless('their number varies without a fault');
 }

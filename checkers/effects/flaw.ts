@@ -1,5 +1,6 @@
 /** What the rules of the `effects` checker say about one action. */
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
+import type { EffectCaveat } from '../intent/caveats.ts';
 import type { RequestDamage } from '../intent/damage.ts';
 
 export interface Flaw {
@@ -15,8 +16,8 @@ export interface Flaw {
   readonly text: string;
   /** Equal for flaws that are counted together. It is the same in every run. */
   readonly subject: string;
-  /** Why this is a guess, and so only a warning. */
-  readonly caveat: string | undefined;
+  /** Why this is not a violation. */
+  readonly caveat: EffectCaveat | undefined;
   /** What is missing, left or repeated, if the rule knows that. */
   readonly damage?: RequestDamage;
   /** Whether more time may repair it. */

@@ -10,6 +10,7 @@ import type { Flaw } from './flaw.ts';
 import { countIn, type KnownLocation, mostIn } from './ledger.ts';
 import { isAcknowledged, type UsualAction, type UsualEffect, writingRequests } from './usual.ts';
 import { briefList, effectAt, effectPhrase } from './words.ts';
+import { type EffectCaveat, harmless, inDoubt } from '../intent/caveats.ts';
 import type { MissingEffect } from '../intent/damage.ts';
 import { gradeShortfall } from '../intent/grades.ts';
 import type { Intents } from '../intent/intents.ts';
@@ -40,7 +41,6 @@ interface Deviation {
   /** Whether rows of the calm step changed their state only later, too. */
   readonly isLate: boolean;
   readonly isStamp: boolean;
-  readonly isInQueue: boolean;
 }
 
 /** A missing entry, or a column that has not reached its usual value. */
@@ -82,14 +82,18 @@ export function halfDone(action: PerformedAction, context: HalfDoneContext): Fla
     {
       isAcknowledged: isPromised,
       missing: lacksOf(missing, deviations),
-      left: present.map(({ location }) => effectAt(location)),
+      left: present.map(({ location }) =>
+        Object.assign(effectAt(location), { receipt: location.effects.get(id)!.receipt }),
+      ),
       isDeferred: writingRequests(action).some((request) => request.endsWith(' → 202')),
-      isAbandoned: stuck?.isInQueue === true,
       isResent: context.isIdempotent,
-      uncertainty: (lacks) =>
-        mayStillFinish(id, progressWith(lacks), context) ??
-        mayBeIntended(id, progressWith(lacks), context),
-      fallback: (lacks) => (isPromised ? rejectionOf(id, progressWith(lacks)) : undefined),
+      uncertainty(lacks) {
+        const progress = progressWith(lacks);
+        const reason =
+          mayStillFinish(id, progress, context) ?? mayBeIntended(id, progress, context);
+        return reason === undefined ? undefined : harmless(reason);
+      },
+      fallback: (lacks) => (isPromised ? recordedRejectionOf(id, progressWith(lacks)) : undefined),
     },
     intents,
   );
@@ -139,7 +143,6 @@ function deviationsOf({ location, state: usualState }: UsualEffect, id: number):
       isSought: sought.includes(column),
       isLate: location.isLate,
       isStamp: location.traits.stamps?.includes(column) === true,
-      isInQueue: location.traits.isQueue === true,
     });
   }
   return deviations;
@@ -193,11 +196,15 @@ function mayBeIntended(
     : 'what it has left may be temporary, or belong to another action';
 }
 
-function rejectionOf(id: number, { missing }: Progress): string | undefined {
+/** A row that differs after a failed call, as by an empty `sent_at`, may be meant for a rare job. */
+function recordedRejectionOf(
+  id: number,
+  { missing, deviations }: Progress,
+): EffectCaveat | undefined {
   const isRejected = ({ location }: UsualEffect): boolean =>
     (location.effects.get(id)?.failed ?? 0) > 0;
-  return missing.length > 0 && missing.every(isRejected)
-    ? 'the call failed, and may be optional'
+  return deviations.length > 0 && missing.length > 0 && missing.every(isRejected)
+    ? inDoubt(`${deviations[0]!.name} may record the failed call, but dsp saw no job look for it`)
     : undefined;
 }
 

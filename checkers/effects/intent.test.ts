@@ -42,10 +42,10 @@ test('a missing call prints the line that allows it', async () => {
   );
 });
 
-test('after a 202, a missing effect is a warning unless it is declared required', async () => {
+test('after a 202, a missing effect is a violation unless it is declared optional', async () => {
   const history = sweep([orders, debits], 202, [orders]);
-  expect(await history.grade()).toBe('warning');
-  expect(await history.grade({ intents: { debits: 'required' } })).toBe('invalid');
+  expect(await history.grade()).toBe('invalid');
+  expect(await history.grade({ intents: { debits: 'optional' } })).toBe('valid');
 });
 
 test('nothing can repair a success that has left nothing', async () => {

@@ -3,7 +3,7 @@
  * wait and when to stop, and the checker runs it again over the recorded history.
  *
  * Each census gives every action a fresh ruling. A flaw that may heal becomes a violation once it
- * has been certain for the recovery bound. A flaw with a caveat is a warning.
+ * has been certain for the recovery bound. One that is in doubt gets the same time.
  */
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { ActionLog, type PerformedAction } from '../../src/core/history/performed-actions.ts';
@@ -20,6 +20,7 @@ import { ReadJudge } from './read-judge.ts';
 import { notReadBack } from './stale-reads.ts';
 import { learnUsual, type OccasionalEffect, occasionalEffects, type UsualAction } from './usual.ts';
 import type { EffectIntents } from '../../src/core/model/intent.ts';
+import { preventsPass } from '../intent/caveats.ts';
 import { gradeStaleness } from '../intent/grades.ts';
 import { Intents } from '../intent/intents.ts';
 import { effectAt } from './words.ts';
@@ -44,7 +45,7 @@ export class EffectJudge {
   readonly usual = new Map<string, UsualAction>();
   readonly occasional = new Map<string, readonly OccasionalEffect[]>();
   readonly violations = new Map<string, StepFlaw>();
-  /** The warnings that no time can repair. */
+  /** The flaws with a caveat that no time can repair, or that have had their time. */
   readonly guesses = new Map<string, StepFlaw>();
   /** The flaws of the last census that may heal and are not violations yet. */
   open: readonly StepFlaw[] = [];
@@ -57,7 +58,7 @@ export class EffectJudge {
   readonly #expiryByAction = new Map<string, ServersRead['cacheExpiry']>();
   /** For the actions that have lost an effect in a crash, the step of that crash. */
   readonly #lostIn = new Map<number, Step>();
-  /** When each open flaw without a caveat was first seen. */
+  /** When each awaited flaw was first seen. */
   #certainSinceNs = new Map<string, number>();
   /** When the number of those last fell. */
   #progressNs = -Infinity;
@@ -75,9 +76,9 @@ export class EffectJudge {
     );
   }
 
-  /** The open flaws that become violations unless they heal. */
+  /** The open flaws that keep the run from passing unless they heal. */
   get awaited(): readonly StepFlaw[] {
-    return this.open.filter(({ caveat }) => caveat === undefined);
+    return this.open.filter(({ caveat }) => preventsPass(caveat));
   }
 
   /** The actions from the start of the calm step on. Those of the warm-up precede the census. */
@@ -179,7 +180,7 @@ export class EffectJudge {
   /** Sorts the flaws of one census into violations, guesses and open ones. */
   #rule(flaws: readonly Flaw[], nowNs: number, boundNs: number): void {
     const fresh = flaws.filter((flaw) => !this.violations.has(identityOf(flaw)));
-    const certain = fresh.filter(({ mayHeal, caveat }) => mayHeal && caveat === undefined);
+    const certain = fresh.filter(({ mayHeal, caveat }) => mayHeal && preventsPass(caveat));
     const sinceNs = new Map(
       certain.map(identityOf).map((id) => [id, this.#certainSinceNs.get(id) ?? nowNs]),
     );
@@ -196,7 +197,7 @@ export class EffectJudge {
         this.violations.set(id, inStep);
         this.guesses.delete(id);
         sinceNs.delete(id);
-      } else if (!this.guesses.has(id)) this.guesses.set(id, inStep);
+      } else if (!this.guesses.has(id) || preventsPass(flaw.caveat)) this.guesses.set(id, inStep);
     }
     this.open = open;
     this.#certainSinceNs = sinceNs;

@@ -1,6 +1,7 @@
 /** Follows the reading actions of a sweep from census to census, and finds those that are stale. */
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
 import type { ServersRead } from '../../src/core/model/effects.ts';
+import { type EffectCaveat, harmless } from '../intent/caveats.ts';
 import type { Flaw } from './flaw.ts';
 import {
   isReading,
@@ -66,11 +67,11 @@ export class ReadJudge {
         ),
     );
     const stale = judged.filter((each) => this.#isStale(each) && !this.#lagging.has(pairOf(each)));
-    const flawOf = (each: ReadAfterWrite, caveat?: string): Flaw =>
+    const flawOf = (each: ReadAfterWrite, caveat?: EffectCaveat): Flaw =>
       staleRead(each, sources.get(each.read.id), caveat);
     return [
       ...Array.from(lasting, (each) => flawOf(each)),
-      ...stale.map((each) => flawOf(each, 'the service may accept a short delay')),
+      ...stale.map((each) => flawOf(each, harmless('the service may accept a short delay'))),
     ];
   }
 

@@ -7,6 +7,7 @@
 import { firstWhere } from '../../src/core/data/sorted.ts';
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
 import type { ServersRead } from '../../src/core/model/effects.ts';
+import { type EffectCaveat, harmless } from '../intent/caveats.ts';
 import type { Flaw } from './flaw.ts';
 import { sampleMin, writingRequests } from './usual.ts';
 import { briefList } from './words.ts';
@@ -34,7 +35,9 @@ export function notReadBack(
     actions: [action],
     text: `was acknowledged, and then got ${request}${sourceText(source)}`,
     subject: source?.servers.join(' ') ?? '',
-    caveat: source?.namesOwnRow ? undefined : "the request does not name the action's row",
+    caveat: source?.namesOwnRow
+      ? undefined
+      : harmless("the request does not name the action's row"),
     mayHeal: false,
   };
 }
@@ -110,7 +113,7 @@ export function usuallyCurrent(calm: readonly ReadAfterWrite[]): Set<string> {
 export const staleRead = (
   { read, write }: ReadAfterWrite,
   source: ServersRead | undefined,
-  caveat: string | undefined,
+  caveat: EffectCaveat | undefined,
 ): Flaw => ({
   type: 'write-not-read',
   actions: [read, write],

@@ -13,13 +13,8 @@ import { accessOf } from '../../src/wire/access.ts';
 import { deletedRowsOf, factsAt, type MaskedObservation, onePerLabel } from './baseline.ts';
 import { essential, isCellFact, type RowFact } from './facts.ts';
 import { delimitedWords, isBookkeepingColumn } from './names.ts';
-import {
-  describeBothSucceeded,
-  type Ruling,
-  ruling,
-  type TrialEvidence,
-  violationIf,
-} from './ruling.ts';
+import { pendingCaveat } from './pending-work.ts';
+import { describeBothSucceeded, type Ruling, ruling, type TrialEvidence } from './ruling.ts';
 import { unranked } from './symbols.ts';
 import { effectOfFact } from './effects.ts';
 
@@ -52,11 +47,10 @@ export function findWrongCells(evidence: TrialEvidence): Ruling[] {
   return Array.from(bugs.values(), (bug) => {
     const { damage, title, cell } = bug[0]!;
     const names = [...new Set(bug.map((each) => each.cell.name))].toSorted().join(', ');
-    // The value is conclusive if no background work can still correct it.
-    const isConclusive = evidence.isFinal || haveBothWritten(evidence.run, cell.table);
+    const caveat = haveBothWritten(evidence.run, cell.table) ? undefined : pendingCaveat(evidence);
     const summary = `${describeBothSucceeded(evidence)}, but ${descriptions[damage](names)}`;
     return {
-      ...ruling(violationIf(isConclusive), damage, title, summary),
+      ...ruling(damage, title, summary, caveat),
       damage: { isAcknowledged: true, missing: bug.map((each) => effectOfFact(each.cell)) },
       guilty: bug.flatMap(({ guilty }) => guilty),
     };

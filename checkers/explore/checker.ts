@@ -9,22 +9,21 @@
  * however many trials showed it. Whatever could not be tested makes the verdict `unknown`.
  */
 import { describeCoverage, type ExploreDetails, plural } from '../../src/core/findings/explore.ts';
+import { gradeOf, verdictOf } from '../../src/core/findings/grades.ts';
 import { unfinishedNote } from '../../src/core/findings/unfinished-check.ts';
 import {
   type CheckResult,
   combine,
   type Finding,
-  invalid,
   unknown,
   type UnknownReason,
 } from '../../src/core/findings/verdict.ts';
 import type { Coverage, ExploreMarks, Subject } from '../../src/core/model/explore.ts';
 import type { NamedChecker } from '../spec.ts';
-import { livenessTypes } from './common-rules.ts';
 import { type ExploreMark, exploreMarksIn } from './marks.ts';
 import { json } from './masks.ts';
 import { type TrialDifference, Oracle } from './oracle.ts';
-import { byHarm } from './ruling.ts';
+import { byHarm, gradeOfRuling } from './ruling.ts';
 import { hasPlaceholder } from '../../src/core/text/secret-placeholder.ts';
 import { present } from '../../src/core/data/present.ts';
 import type { EffectIntents } from '../../src/core/model/intent.ts';
@@ -129,12 +128,9 @@ class ExplorationReview {
     const violations = found.filter(({ kind }) => kind !== 'note');
     const inconclusive = [...this.#inconclusive.values()];
     const byReason = Map.groupBy(inconclusive, ({ reason }) => reason);
-    const verdict = combine([
-      ...found.flatMap(({ kind }) => (kind === 'note' ? [] : [invalid(kind)])),
-      ...byReason.keys().map(unknown),
-    ]);
-    const headline =
-      verdict.verdict === 'unknown' ? byReason.get(verdict.reason)![0]!.note : violations[0];
+    const verdict = combine([verdictOf(found), ...byReason.keys().map(unknown)]);
+    const cause = verdict.verdict === 'unknown' ? byReason.get(verdict.reason)?.[0] : undefined;
+    const headline = cause?.note ?? violations[0] ?? found.find(({ undecided }) => undecided);
     const unfinished = Array.from(byReason, ([reason, [first]]) =>
       unfinishedNote(reason, first!.note.summary),
     );
@@ -174,7 +170,10 @@ class ExplorationReview {
     }
     for (const name of leftOut.checks) {
       const summary = `${name} was not checked: it fails without any request, or depends on state that is not restored`;
-      this.#omissions.set(summary, { ...note('check-left-out', name, summary), warning: true });
+      this.#omissions.set(summary, {
+        ...note('check-left-out', name, summary),
+        ...gradeOf({ harm: 'none' }),
+      });
     }
   }
 
@@ -195,9 +194,9 @@ class ExplorationReview {
     const [worst] = differences;
     // Redacted values can hide a violation, so the grade from before the redaction decides.
     if (mark.isViolation === true && worst && hasPlaceholder(json(worst.comparison)))
-      differences[0] = { ...worst, grade: 'violation' };
+      differences[0] = { ...worst, grade: 'violation', caveat: undefined };
     for (const difference of differences) {
-      const isConfirmed = mark.isRepetition && (isRestarted || difference.grade === 'warning');
+      const isConfirmed = mark.isRepetition && (isRestarted || difference.grade !== 'violation');
       const isKill = mark.disturbance.kind === 'kill';
       occurrences.push({
         difference,
@@ -325,14 +324,26 @@ function confirmedFindings(occurrences: readonly Occurrence[]): Finding[] {
   const dispensable = dispensableIn(
     occurrences.flatMap(({ difference }) => difference.dependsOnIntent && difference.damage),
   );
-  return groupByBug(withoutEchoes(occurrences))
+  return groupByBug(withoutEchoes(withoutRepeatedDamage(occurrences)))
     .flatMap(splitByGrade)
     .flatMap((bug) => {
-      const reported = bug.find(isConfirmedViolation) ?? bug.find(({ isConfirmed }) => isConfirmed);
+      const [reported] = bug
+        .filter(({ isConfirmed }) => isConfirmed)
+        .toSorted((a, b) => byHarm(a.difference, b.difference));
       return reported ? [{ reported, bug }] : [];
     })
     .toSorted((a, b) => byHarm(a.reported.difference, b.reported.difference))
     .map(({ reported, bug }) => findingOf(reported, bug, dispensable));
+}
+
+/** An error and a kill at one statement leave the same damage. The kill's finding names it better. */
+function withoutRepeatedDamage(occurrences: readonly Occurrence[]): Occurrence[] {
+  const ofKills = occurrences.filter((each) => each.isKill && isConfirmedViolation(each));
+  const scopes = new Set(ofKills.flatMap(({ difference }) => difference.scope ?? []));
+  return occurrences.filter(
+    ({ difference: { type, scope = '' }, isKill }) =>
+      isKill || type !== 'partial' || !scopes.has(scope),
+  );
 }
 
 /** Drops a subject's warnings that only repeat its violation, with another scope. */
@@ -367,18 +378,8 @@ function findingOf(
   all: readonly Occurrence[],
   dispensable: ReadonlySet<string>,
 ): Finding {
-  const {
-    grade,
-    type,
-    title,
-    scope,
-    summary,
-    damage,
-    dependsOnIntent,
-    effect,
-    comparison,
-    ignoreLine,
-  } = difference;
+  const { type, title, scope, summary, damage, dependsOnIntent, effect, comparison, ignoreLine } =
+    difference;
   const declarations = dependsOnIntent ? proposedLines(damage!, intents, dispensable) : [];
   const details: ExploreDetails = {
     effect,
@@ -389,7 +390,7 @@ function findingOf(
     trials: new Set(all.flatMap((each) => each.trial ?? [])).size,
     ...(trial !== undefined && { trialIndex: index }),
   };
-  const finding = {
+  return {
     type,
     title,
     ...present({ scope }),
@@ -397,8 +398,6 @@ function findingOf(
     ...(declarations.length > 0 && { declarations }),
     entries: [index],
     details,
+    ...gradeOfRuling(difference),
   };
-  return grade === 'violation'
-    ? { ...finding, kind: livenessTypes.includes(type) ? 'liveness' : 'safety' }
-    : { ...finding, kind: 'note', warning: true };
 }

@@ -2,8 +2,8 @@
  * The rules of `dsp explore` that apply to both kinds of trial: a race of two requests, and a
  * request with an injected failure. Each rule compares the trial (`run`) with undisturbed runs of
  * the same requests (the references, in `baseline`). It returns a ruling for the kind of bug that
- * it recognises, or nothing. `ruling(grade, type, title, summary)` builds one, and `violationIf`
- * grades it as a violation or else as a warning. `ruling.ts` describes the evidence.
+ * it recognises, or nothing. `ruling(type, title, summary, caveat)` builds one, which is a violation
+ * unless it has a caveat. `ruling.ts` describes the evidence.
  */
 import { isCoveredCrash, type Observation } from '../../src/core/model/explore.ts';
 import { shortened } from '../../src/core/text/visible-text.ts';
@@ -23,11 +23,14 @@ import {
   hasRedirect,
   type Ruling,
   ruling,
-  violationIf,
+  withCaveat,
 } from './ruling.ts';
+import { byDeclaration, type EffectCaveat, harmless, inDoubt } from '../intent/caveats.ts';
 import { gradeRepetition, gradeStaleness } from '../intent/grades.ts';
-import { nameNewObjects } from '../intent/responses.ts';
+import { receiptOfRepetition } from '../intent/responses.ts';
 import { effectiveCalls, effectOfCall } from './effects.ts';
+import { hasServerError } from './error-rules.ts';
+import { pendingCaveat } from './pending-work.ts';
 import { isMail } from '../../src/wire/protocols/registry.ts';
 
 export const livenessTypes = ['crash', 'open-transaction', 'hang', 'no-recovery'];
@@ -43,61 +46,48 @@ export function findOutage(
   const { id, requests } = baseline.subject;
   const crash = run.crash ?? retry?.crash;
   if (crash !== undefined) {
-    // A crash that the role's restart policy allows is only a warning.
-    const grade = violationIf(!isCoveredCrash(crash));
+    const caveat = isCoveredCrash(crash) ? byDeclaration('its role allows that') : undefined;
     // The title is the subject and not the message, so that one missing `catch` is one finding
     // although each kind of failure gives another message.
-    return ruling(grade, 'crash', id, `a node crashed ${when}: ${shortened(crash, 200)}`);
+    return ruling('crash', id, `a node crashed ${when}: ${shortened(crash, 200)}`, caveat);
   }
   if (run.openTransaction && !baseline.expected.some((each) => each.openTransaction))
-    return ruling('violation', 'open-transaction', id, `${id} left a transaction open ${when}`);
+    return ruling('open-transaction', id, `${id} left a transaction open ${when}`);
   const hung = requests.find((_, actor) => run.replies[actor]?.outcome === 'timeout');
-  if (hung) return ruling('violation', 'hang', hung.id, `${hung.id} never responded ${when}`);
+  if (hung) return ruling('hang', hung.id, `${hung.id} never responded ${when}`);
   if (unrecovered === undefined) return undefined;
   const status = statusesOf(unrecovered);
   const symptom =
     status === statusesOf(baseline.alone[0]!) ? 'has another effect' : `gets ${status}`;
-  return ruling(
-    'violation',
-    'no-recovery',
-    id,
-    `${id} did not recover ${when}: each later request ${symptom}`,
-  );
+  return ruling('no-recovery', id, `${id} did not recover ${when}: each later request ${symptom}`);
 }
 
 /**
  * Reports the user's checks that fail: `once` (an action takes effect only once), invariants and
- * the assertions of actions. A failed `once` or invariant is a violation only if `isFinal`, which
- * means that no background work can still repair it.
+ * the assertions of actions. A failed `once` or invariant gets the caveat `pending`, which
+ * is present if background work may still repair it.
  */
 export function findBrokenChecks(
   { subject, leftOut }: ReferenceBaseline,
   run: MaskedObservation,
   when: string,
-  isFinal: boolean,
+  pending: EffectCaveat | undefined,
 ): Ruling[] {
   const checks = Object.entries(run.broken)
     .filter(([name]) => !leftOut.checks.includes(name))
     .map(([name, problem]) =>
       ruling(
-        violationIf(isFinal),
         'broken-check',
         name,
         `${checkInWords(name)} fails ${when}: ${problem.startsWith('fails: ') ? problem.slice('fails: '.length) : `it ${problem}`}`,
+        pending,
       ),
     );
   const assertions = subject.requests.flatMap(({ id }, actor) => {
     const reply = run.replies[actor];
     // An error is a correct response to a failure, whatever the action expects.
     if (reply?.assertion === undefined || reply.outcome === 'failed') return [];
-    return [
-      ruling(
-        'violation',
-        'assertion',
-        id,
-        `an assertion of ${id} fails ${when}: ${reply.assertion}`,
-      ),
-    ];
+    return [ruling('assertion', id, `an assertion of ${id} fails ${when}: ${reply.assertion}`)];
   });
   return [...checks, ...assertions];
 }
@@ -111,22 +101,15 @@ export function findIncidentalChange({ changed, when }: TrialEvidence): Ruling |
   const [name] = namesOf(changed);
   if (name === undefined || essential(changed).length > 0) return undefined;
   const summary = `${name} ends differently ${when}; only a warning, because its name marks it as a framework's bookkeeping`;
-  return ruling('warning', 'incidental-change', name, summary);
+  return ruling('incidental-change', name, summary);
 }
 
 /**
  * Finds a read-only action whose result is wrong although the rows match a reference. If the result
  * is that of an earlier state, a cache is probably stale.
  */
-export function findWrongReads({
-  baseline,
-  disturbance,
-  run,
-  allowed,
-  succeeded,
-  isFinal,
-  when,
-}: TrialEvidence): Ruling[] {
+export function findWrongReads(evidence: TrialEvidence): Ruling[] {
+  const { baseline, disturbance, run, allowed, succeeded, when } = evidence;
   if (Object.keys(run.reads).length === 0) return [];
   const withSameRows = allowed.filter((each) => hasSameRows(run, each));
   return Object.keys(run.reads).flatMap((name) => {
@@ -138,20 +121,23 @@ export function findWrongReads({
       baseline.leftOut.reads.includes(name)
     )
       return [];
-    if (![baseline.nothing, ...baseline.alone].some(hasSameResult))
-      return [
-        ruling('warning', 'wrong-read', name, `${name} returns what no serial run gives ${when}`),
-      ];
+    if (![baseline.nothing, ...baseline.alone].some(hasSameResult)) {
+      const caveat = hasServerError(run, name)
+        ? harmless('an error is no wrong data')
+        : (pendingCaveat(evidence) ?? inDoubt('it may show data that dsp does not compare'));
+      const summary = `${name} returns what no serial run gives ${when}`;
+      return [ruling('wrong-read', name, summary, caveat)];
+    }
     // The read shows an earlier state. That is a violation only if the change was certainly made. A
     // redirect without changed rows may be a form that was rejected.
-    const isStored = run.facts.length > 0 || !hasRedirect(run);
+    const isPromised = !succeeded.includes(false) && (run.facts.length > 0 || !hasRedirect(run));
     const isWithoutFault = disturbance.kind === 'race';
     const graded = gradeStaleness({ expiry: run.cacheExpiry, isWithoutFault }, baseline.intents);
     if (graded === undefined) return [];
     const summary = `${name} misses a change of ${baseline.subject.id} ${when}`;
     const found = gradedRuling(graded, 'stale-read', name, summary);
-    const isCertain = isFinal && isStored && !succeeded.includes(false);
-    return [isCertain ? found : Object.assign(found, { grade: 'warning' as const })];
+    const caveat = isPromised ? pendingCaveat(evidence) : harmless('no success was reported');
+    return [withCaveat(found, caveat)];
   });
 }
 
@@ -173,15 +159,17 @@ export function findRepeatedCalls(evidence: TrialEvidence): Ruling[] {
       : `${briefOf('http', text)} twice without the same idempotency key`;
     const summary = `${to} accepted ${repeated} ${when}`;
     const results = calls.map(({ result = '' }) => result);
-    const hasTwoResults = !baseline.predatesIntents && nameNewObjects(results, countMax);
+    const isComparable = !baseline.predatesIntents && !isMail(protocol);
+    const receipt = isComparable ? receiptOfRepetition(results, countMax) : undefined;
     // The loser of a race may repeat a harmless call when it tries again.
-    const isDoubledByRace = disturbance.kind === 'race' && (hasTwoResults || isMail(protocol));
+    const isDoubledByRace =
+      disturbance.kind === 'race' && (receipt === 'acted' || isMail(protocol));
     const repetition = {
       effect: effectOfCall(route, calls[0]!),
       isAcknowledged: !succeeded.includes(false),
       isWithoutFault: isRedelivery || isDoubledByRace,
-      hasTwoResults,
-      uncertainty: senders.has(to) ? 'the call may only verify a callback' : undefined,
+      receipt,
+      uncertainty: senders.has(to) ? harmless('the call may only verify a callback') : undefined,
     };
     const graded = gradeRepetition(repetition, baseline.intents);
     return graded ? [gradedRuling(graded, 'repeated-call', route, summary)] : [];

@@ -10,12 +10,8 @@ import { explore } from './checker.ts';
 const read = (name: string): Buffer => readFileSync(`test/fixtures/explorations/${name}`);
 const labels = JSON.parse(String(read('labels.json'))) as Record<string, object>;
 
-/** The subjects with a violation that their recording does not repeat after a restart. */
-const unconfirmed: Readonly<Record<string, readonly string[]>> = {
-  ihatemoney: ['editBill+removeMember'],
-  machina: ['deletePost+deletePost'],
-  optuna: ['note+rename'],
-};
+/** By application, the subjects with a violation that the recording does not repeat after a restart. */
+const unconfirmed = JSON.parse(String(read('unconfirmed.json'))) as Record<string, object>;
 
 test.each(Object.keys(labels))('%s has its labelled violations', async (name) => {
   const lines = String(gunzipSync(read(`${name}.jsonl.gz`)))
@@ -28,5 +24,5 @@ test.each(Object.keys(labels))('%s has its labelled violations', async (name) =>
     Object.keys(labels[name]!),
   );
   const suspected = findings.filter(({ type }) => type === 'not-repeated');
-  expect(suspected.map(({ title }) => title)).toEqual(unconfirmed[name] ?? []);
+  expect(suspected.map(({ title }) => title)).toEqual(Object.keys(unconfirmed[name] ?? {}));
 });

@@ -130,10 +130,10 @@ describe('updates', () => {
     expect(failed(one, credited(amountOf)).keys).toEqual(['violation applied-twice users.credits']);
   });
 
-  test('half of the change is a violation after a success, and a warning after an error', () => {
+  test('half of the change is a violation after a success and after an error', () => {
     const half = () => credited(() => 1, ids(size / 2));
     expect(failed(one, half()).keys).toContain('violation acknowledged-but-partial users.credits');
-    expect(failed(one, half(), 500).keys).toEqual(['warning partial a']);
+    expect(failed(one, half(), 500).keys).toEqual(['violation partial a']);
   });
 
   test('a value beside a time is still compared in each row', () => {

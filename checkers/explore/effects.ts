@@ -1,9 +1,10 @@
 /** The effects of an execution, its rows and its outside calls, named as in declarations. */
 import type { Observation, Statement } from '../../src/core/model/explore.ts';
-import type { NamedEffect } from '../../src/core/model/intent.ts';
+import type { CallReceipt, NamedEffect } from '../../src/core/model/intent.ts';
 import { isMail, isServiceCall } from '../../src/wire/protocols/registry.ts';
 import { briefOf } from '../../src/wire/brief.ts';
 import { callEffect, roleOfNode } from '../intent/effect-names.ts';
+import { hasNewId, nameNewObjects, reportsCreation } from '../intent/responses.ts';
 import { essential, type RowFact } from './facts.ts';
 
 export const effectOfFact = ({ column, name }: RowFact): NamedEffect => ({
@@ -23,6 +24,22 @@ export function effectsOfRun(
 ): NamedEffect[] {
   const byName = new Map(essential(run.facts).map((fact) => [fact.name, fact]));
   return [...byName.values().map(effectOfFact), ...effectsOfCalls(run)];
+}
+
+/** What the responses to one route show. Takes its calls in each execution of the same request. */
+export function receiptOfCalls(
+  executions: readonly (readonly Statement[])[],
+): CallReceipt | undefined {
+  const unkeyed = executions.flat().filter(({ hasIdempotencyKey }) => !hasIdempotencyKey);
+  if (unkeyed.length === 0) return undefined;
+  const results = unkeyed.filter(({ isError }) => !isError).map(({ result = '' }) => result);
+  const usualCount = Math.max(...executions.map(({ length }) => length));
+  if (nameNewObjects(results, usualCount)) return 'acted';
+  // A receiver that recognises the request returns the same object again, but so does a stub.
+  const isSameObject = unkeyed.every(({ text, parameters, result = '' }) =>
+    hasNewId(result, `${text} ${parameters.join(' ')}`),
+  );
+  return results.some(reportsCreation) && !isSameObject ? 'acted' : 'unclear';
 }
 
 /**

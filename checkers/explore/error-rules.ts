@@ -28,7 +28,7 @@ export function findLastingError(evidence: TrialEvidence): Ruling | undefined {
     failingActor === undefined ? failingRead : baseline.subject.requests[failingActor]!.id;
   if (broken === undefined) return undefined;
   const summary = `${when}, they leave rows that make each later ${broken} fail`;
-  return ruling('violation', 'broken-afterwards', damaged, summary);
+  return ruling('broken-afterwards', damaged, summary);
 }
 
 /** Finds a request that fails only in the race. */
@@ -39,7 +39,7 @@ export function findRaceError({ baseline, run, when }: TrialEvidence): Ruling | 
   // dsp held the lock's owner, so the timeout says nothing about the service.
   if (run.statements.some((each) => each.actor === actor && hasTimedOut(each))) return undefined;
   const { id } = baseline.subject.requests[actor]!;
-  return ruling('warning', 'race-error', id, `${id} gets ${run.replies[actor]?.status} ${when}`);
+  return ruling('race-error', id, `${id} gets ${run.replies[actor]?.status} ${when}`);
 }
 
 /** The first request that has failed, although it fails in none of the `usual` executions. */
@@ -50,7 +50,7 @@ function newlyFailingActor(replies: Replies, usual: readonly Replies[]): number 
   );
 }
 
-const hasServerError = ({ reads }: MaskedObservation, name: string): boolean =>
+export const hasServerError = ({ reads }: MaskedObservation, name: string): boolean =>
   [reads[name]].flat().some((response) => String(fields(response)['status']).startsWith('5'));
 
 /** Whether the database has cancelled the statement because it waited too long. */

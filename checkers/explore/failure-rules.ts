@@ -9,12 +9,21 @@
 import type { Observation, Statement } from '../../src/core/model/explore.ts';
 import { isServiceCall } from '../../src/wire/protocols/registry.ts';
 import { accessOf } from '../../src/wire/access.ts';
+import { type EffectCaveat, harmless, inDoubt } from '../intent/caveats.ts';
 import { isOutsideEffect } from '../intent/damage.ts';
 import { gradeRepetition, gradeShortfall } from '../intent/grades.ts';
-import { onePerLabel, factsAt, hasSameRows, namesOf, statusesOf } from './baseline.ts';
+import { onePerLabel, factsAt, hasSameRows, namesOf } from './baseline.ts';
 import { effectOfCall, effectOfFact, routeOfCall } from './effects.ts';
 import { contentOf, essential, isCellFact, type RowFact, subtractFacts } from './facts.ts';
-import { type TrialEvidence, gradedRuling, type Ruling, ruling } from './ruling.ts';
+import { judgeError } from './leftover-rules.ts';
+import { hasQueuedRetry, isIn, isReadByTimer } from './pending-work.ts';
+import {
+  describeResponse,
+  type TrialEvidence,
+  gradedRuling,
+  type Ruling,
+  ruling,
+} from './ruling.ts';
 import {
   fallbackOf,
   type LackedEffect,
@@ -23,9 +32,9 @@ import {
   shortfallOf,
 } from './shortfall.ts';
 import { hasSymbol } from './symbols.ts';
-import { findOverwrittenValues, isIn, judgeKill } from './work-rules.ts';
+import { findOverwrittenValues, judgeKill } from './work-rules.ts';
 
-/** Returns a ruling for each table or column that is doubled or missing, or else one warning. */
+/** Returns a ruling for each table or column that is doubled or missing, or else at most one. */
 export function judgeFailure(evidence: TrialEvidence): Ruling[] {
   const { baseline, disturbance, run, changed, succeeded } = evidence;
   const undone = disturbance.kind === 'kill' ? judgeKill(evidence) : undefined;
@@ -46,7 +55,7 @@ export function judgeFailure(evidence: TrialEvidence): Ruling[] {
   const missing = undone
     ? undone.filter(
         ({ grade, title }) =>
-          !doubled.includes(title) && (grade === 'violation' || found.length === 0),
+          !doubled.includes(title) && (grade !== 'warning' || found.length === 0),
       )
     : findMissing(evidence, doubled, otherFacts);
   if (found.length > 0 || missing !== undefined) return [...found, ...(missing ?? [])];
@@ -56,9 +65,6 @@ export function judgeFailure(evidence: TrialEvidence): Ruling[] {
   if (isUsual || (succeeded[0] && unexplained.length === 0)) return [];
   return succeeded[0] ? [judgeOtherSuccess(evidence)] : judgeError(evidence);
 }
-
-const responseOf = ({ baseline, run, when }: TrialEvidence): string =>
-  `${baseline.subject.requests[0]!.id} got ${statusesOf(run)} ${when}`;
 
 function findDoubled(evidence: TrialEvidence, facts: readonly RowFact[]): Ruling[] {
   const {
@@ -75,7 +81,6 @@ function findDoubled(evidence: TrialEvidence, facts: readonly RowFact[]): Ruling
       effect,
       isAcknowledged: succeeded[0]!,
       isWithoutFault,
-      hasTwoResults: false,
     };
     const graded = gradeRepetition(repetition, intents);
     return graded ? [gradedRuling(graded, 'applied-twice', name, summary)] : [];
@@ -100,11 +105,11 @@ function findUndoneCalls(evidence: TrialEvidence): Ruling[] {
         // A retry may store a second object, but the first rows still lack theirs.
         retry: undefined,
         isResent: false,
-        uncertainty: () => (isFinal ? undefined : 'background work may still restore it'),
+        uncertainty: () => (isFinal ? undefined : harmless('background work may still restore it')),
       },
       baseline.intents,
     );
-    const summary = `${responseOf(evidence)}, and deleted the object of ${route} but kept its rows`;
+    const summary = `${describeResponse(evidence)}, and deleted the object of ${route} but kept its rows`;
     return graded ? [gradedRuling(graded, 'undone-call', route, summary)] : [];
   });
 }
@@ -125,38 +130,13 @@ function undoneCallsIn({ statements }: Observation): Statement[] {
 function judgeOtherSuccess(evidence: TrialEvidence): Ruling {
   const { baseline, disturbance, changed } = evidence;
   const { id } = baseline.subject.requests[0]!;
-  const response = responseOf(evidence);
+  const response = describeResponse(evidence);
   // A job that has been retried says so in its row, as in a count of attempts.
   const isOnlyQueue = essential(changed).every((fact) => isIn(baseline, 'queues', fact));
-  return isOnlyQueue && disturbance.kind !== 'stall'
-    ? ruling('warning', 'job-differs', id, `${response}, and its job ends differently`)
-    : ruling('warning', 'acknowledged-but-partial', id, `${response}, but made a different change`);
-}
-
-/**
- * The request failed, and left changes. Only a kill is followed by a wait for their repair, so the
- * kill at the same statement decides whether they are a violation.
- */
-function judgeError(evidence: TrialEvidence): Ruling[] {
-  const { baseline, run, retry, changed } = evidence;
-  const { id } = baseline.subject.requests[0]!;
-  const response = responseOf(evidence);
-  if (hasSameRows(run, baseline.alone[0]!))
-    return [ruling('warning', 'refused-but-applied', id, `${response}, but took effect`)];
-  const shortfall = shortfallOf(evidence);
-  const isRetried = retry?.replies[0]?.outcome === 'accepted';
-  if (isRetried && shortfall.retry === 'completes') return [];
-  const retryNote = retry && !isRetried ? `; a retry gets ${statusesOf(retry)}` : '';
-  const partial = ruling(
-    'warning',
-    'partial',
-    id,
-    `${response}, and left part of its change${retryNote}`,
-  );
-  if (shortfall.missing.length === 0)
-    return requiredFacts(baseline, changed).length > 0 ? [partial] : [];
-  const graded = gradeShortfall(shortfall, baseline.intents);
-  return graded ? [{ ...partial, damage: graded.damage, dependsOnIntent: true }] : [];
+  if (isOnlyQueue && disturbance.kind !== 'stall')
+    return ruling('job-differs', id, `${response}, and its job ends differently`);
+  const caveat = harmless('that may be its record of what went wrong');
+  return ruling('acknowledged-but-partial', id, `${response}, but made a different change`, caveat);
 }
 
 /**
@@ -177,18 +157,19 @@ function findMissing(
     call ? !mayBeSkipped : !doubled.includes(title),
   );
   if (all.length === 0) return undefined;
-  const hasFailedCall = run.statements.some((each) => each.failure && isServiceCall(each.protocol));
-  const fallback = (missing: readonly LackedEffect[]): string | undefined =>
-    hasFailedCall || missing.every(isOutsideEffect)
-      ? 'the call may be optional'
+  const lacksCall = all.some(isOutsideEffect);
+  const fallback = (): EffectCaveat | undefined =>
+    lacksCall && otherFacts.length > 0
+      ? inDoubt('its rows may record the failure, but dsp saw no job look for them')
       : fallbackOf(evidence);
-  const uncertainty = (): string | undefined => {
-    if (mayBeSkipped) return 'the event may be out of date';
+  const uncertainty = (): EffectCaveat | undefined => {
+    if (mayBeSkipped) return harmless('the event may be out of date');
     const sought = all.find(
       ({ name, unfinished }) => unfinished && baseline.references.sought?.includes(name),
     );
-    if (sought) return `a poll of ${sought.name} may still find it`;
-    return isFinal ? undefined : 'background work may still supply it';
+    if (sought) return harmless(`a poll of ${sought.name} may still find it`);
+    const mayBeRetried = lacksCall && (hasQueuedRetry(evidence) || isReadByTimer(baseline, run));
+    return isFinal && !mayBeRetried ? undefined : harmless('background work may still supply it');
   };
   const graded = gradeShortfall(
     { ...shortfall, missing: all, uncertainty, fallback },
@@ -196,9 +177,12 @@ function findMissing(
   );
   if (graded === undefined) return [];
   // Any other change may be the service's record of the failure, such as a job for a later retry.
-  if (otherFacts.length > 0 && !hasStoppedWriting(run)) return undefined;
+  const isRecorded = graded.damage.missing!.some(isOutsideEffect)
+    ? statesFailure(otherFacts, all)
+    : otherFacts.length > 0 && !hasStoppedWriting(run);
+  if (isRecorded) return undefined;
 
-  const response = responseOf(evidence);
+  const response = describeResponse(evidence);
   const [first] = onePerTitle(all);
   if (first!.fact && essential(run.facts).length === 0)
     return [
@@ -221,6 +205,14 @@ function findMissing(
     gradedRuling(graded, 'acknowledged-but-partial', title, `${response}, but ${lack}`),
   );
 }
+
+/**
+ * Whether the unusual facts say that a call has failed: with a row of their own, or a state such as
+ * `unpaid`. A paid order whose `charge_id` is merely empty does not.
+ */
+const statesFailure = (unusual: readonly RowFact[], missing: readonly LackedEffect[]): boolean =>
+  missing.some(({ unfinished }) => unfinished === 'word') ||
+  unusual.some(({ label }) => missing.every(({ fact }) => fact?.label !== label));
 
 /** Whether a write was failed, and none followed. The rows then show half of the change. */
 function hasStoppedWriting({ statements }: Observation): boolean {

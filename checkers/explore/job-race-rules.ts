@@ -3,10 +3,11 @@
  * starts only after both responses. The serial orders let each job finish before the next request,
  * which no queue promises: a `cancel` that they refuse may rightly succeed while the job waits.
  */
+import { harmless, inDoubt } from '../intent/caveats.ts';
 import type { MaskedObservation } from './baseline.ts';
 import { livenessTypes } from './common-rules.ts';
 import { subtractFacts } from './facts.ts';
-import type { Ruling } from './ruling.ts';
+import { type Ruling, withCaveat } from './ruling.ts';
 
 /** These are wrong in any order. */
 const absoluteTypes = new Set(['broken-check', 'assertion', ...livenessTypes]);
@@ -18,12 +19,12 @@ interface Judged {
   readonly rulings: readonly Ruling[];
 }
 
-/** Without a deferred execution, no difference in the data is more than a warning. */
+/** Without a deferred execution, no difference in the data is proof of a bug. */
 export function withoutDeferredEffects(race: Judged, deferred: Judged | undefined): Ruling[] {
   return race.rulings.flatMap((found): Ruling[] => {
-    const warning: Ruling = Object.assign({}, found, { grade: 'warning' as const });
     if (absoluteTypes.has(found.type)) return [found];
-    if (deferred === undefined) return [warning];
+    if (deferred === undefined)
+      return [withCaveat(found, inDoubt('dsp could not try a late start of the job'))];
     const factsIn = ({ run }: Judged) =>
       run.facts.filter(({ name, table }) => name === found.title || table === found.title);
     const [raced, usual] = [factsIn(race), factsIn(deferred)];
@@ -32,6 +33,7 @@ export function withoutDeferredEffects(race: Judged, deferred: Judged | undefine
       raced.length === usual.length &&
       subtractFacts(raced, usual).length === 0;
     if (!isShared) return [found];
-    return suspiciousTypes.has(found.type) ? [warning] : [];
+    const caveat = harmless('a job that starts late ends like that too');
+    return suspiciousTypes.has(found.type) ? [withCaveat(found, caveat)] : [];
   });
 }

@@ -136,7 +136,7 @@ describe('races', () => {
     );
     const opened = pair(rowsOf, { isOpenEnded: true });
     expect(keyOf(opened, seen(ok, rowsOf([0]), { statements }))).toMatch(/^violation lost-update/);
-    expect(keyOf(opened, seen(ok, rowsOf([0])))).toMatch(/^warning lost-update/);
+    expect(keyOf(opened, seen(ok, rowsOf([0])))).toMatch(/^undecided lost-update/);
   });
 
   test("a loser that undoes part of the winner's change is a violation", () => {
@@ -308,7 +308,7 @@ describe('races', () => {
     expect(keyOf(pair(upsert), seen(ok, upsert([0])))).toBe('violation lost-update lines.quantity');
     const append = (order: number[]) => order.map((actor) => inserted('lines', { actor }));
     expect(keyOf(pair(append), seen(ok, append([0])))).toBe('violation lost-write lines');
-    expect(keyOf(pair(append), seen([200, 409], append([0, 1])))).toMatch(/^warning loser-left/);
+    expect(keyOf(pair(append), seen([200, 409], append([0, 1])))).toMatch(/^undecided loser-left/);
   });
 
   test.each([
@@ -346,12 +346,12 @@ describe('failures', () => {
     expect(judge('audit_log', 'paid')).toBe('violation applied-twice audit_log');
   });
 
-  test('half a change is a violation after a success, and a warning after an error', () => {
+  test('half a change is a violation after a success and after an error', () => {
     const opened = single((times) => [...credit(times), updated('points', 0, times)]);
     expect(keyOf(opened, seen([200], credit(1)))).toBe(
       'violation acknowledged-but-partial users.points',
     );
-    expect(keyOf(opened, seen([500], credit(1)))).toBe('warning partial a');
+    expect(keyOf(opened, seen([500], credit(1)))).toBe('violation partial a');
   });
 
   test('a new row that a swallowed error leaves unfinished is a violation, unless it is handled', () => {

@@ -6,8 +6,8 @@
  *
  * The oracle picks the references that fit the trial's replies, and finds the nearest of them. The
  * rules in the `*-rules.ts` files then classify what differs. Strict equality fails every real
- * application, so a difference is a violation only if an effect was lost or doubled, and a warning
- * otherwise. The exploration and its checker both use this class.
+ * application, so a difference is a violation only if an effect was lost or doubled, and otherwise
+ * has a caveat. The exploration and its checker both use this class.
  */
 import type { ExploreDetails } from '../../src/core/findings/explore.ts';
 import type {
@@ -43,7 +43,8 @@ import { findLastingError, findRaceError } from './error-rules.ts';
 import { withoutDeferredEffects } from './job-race-rules.ts';
 import { findTornReads, judgeRace } from './race-rules.ts';
 import { byHarm, type TrialEvidence, type Ruling, ruling } from './ruling.ts';
-import { hasUnfinishedRows, isIn, isReadByTimer } from './work-rules.ts';
+import { hasUnfinishedRows, isIn, isReadByTimer, pendingCaveat } from './pending-work.ts';
+import { harmless } from '../intent/caveats.ts';
 import { scopeOf } from '../intent/damage.ts';
 import type { Intents } from '../intent/intents.ts';
 
@@ -79,7 +80,8 @@ export class Oracle {
     this.leftOut = baseline.leftOut;
     this.#brokenSerially = baseline.expected.flatMap((run) => {
       const isFinal = (!references.isOpenEnded || run.isFinished === true) && !run.isUnsettled;
-      return findBrokenChecks(baseline, run, `in a serial run of ${subject.id}`, isFinal).map(
+      const pending = isFinal ? undefined : harmless('background work may still correct that');
+      return findBrokenChecks(baseline, run, `in a serial run of ${subject.id}`, pending).map(
         (found) =>
           Object.assign(withKey(found), {
             effect: '',
@@ -167,8 +169,7 @@ export class Oracle {
       return Object.assign(found, {
         effect: describeEffect(run, allowed[0]!, reportedFacts),
         comparison: comparisonTable(baseline, run, heading, reportedFacts),
-        // Ignoring any other table would hide the bug, and all later ones in that table.
-        ...(found.type === 'incidental-change' && { ignoreLine: ignoreLineOf(changed) }),
+        ...(mayBeIgnored(found, changed) && { ignoreLine: ignoreLineOf(changed) }),
       });
     });
   }
@@ -203,16 +204,12 @@ export class Oracle {
   }
 
   /** A check that also fails serially is reported for the serial run, and not for each trial. */
-  #findNewlyBrokenChecks(
-    { baseline, run, when, isFinal }: TrialEvidence,
-    isRace: boolean,
-  ): Ruling[] {
+  #findNewlyBrokenChecks(evidence: TrialEvidence, isRace: boolean): Ruling[] {
+    const { baseline, run, when } = evidence;
     const trialKind = isRace ? 'race' : 'failure';
-    return findBrokenChecks(baseline, run, when, isFinal)
+    return findBrokenChecks(baseline, run, when, pendingCaveat(evidence))
       .filter(({ title }) => !this.#brokenSerially.some((each) => each.title === title))
-      .map(({ grade, type, title, summary }) =>
-        ruling(grade, type, `${title} (${trialKind})`, summary),
-      );
+      .map((found) => Object.assign(found, { title: `${found.title} (${trialKind})` }));
   }
 
   /** Finds the references to compare the trial with, and sorts them by their distance. */
@@ -300,10 +297,15 @@ function allowedReferences(
   return [...fitting, ...baseline.serial.filter((order) => hasSameRows(run, order))];
 }
 
+/** Ignoring the table of a violation would hide the bug, and all later ones in that table. */
+const mayBeIgnored = ({ type, grade }: Ruling, changed: readonly RowFact[]): boolean =>
+  changed.length > 0 &&
+  (type === 'incidental-change' || (type === 'not-serializable' && grade === 'undecided'));
+
 function findUnsettled({ baseline, run, when }: TrialEvidence): Ruling | undefined {
   if (!run.isUnsettled) return undefined;
   const summary = `explore.settled did not become true ${when}`;
-  return ruling('warning', 'unsettled', baseline.subject.id, summary);
+  return ruling('unsettled', baseline.subject.id, summary);
 }
 
 /**

@@ -1,7 +1,7 @@
 /**
  * The rules of `dsp explore` for a race. Two concurrent requests must end as if one had run after
  * the other. If both were acknowledged, and the race has lost or doubled an effect that each serial
- * order keeps, that is a violation. Any other difference is a warning.
+ * order keeps, that is a violation. Any other difference has a caveat.
  *
  * The race (`run`) is compared with undisturbed references: each request by itself
  * (`baseline.alone`) and both orders (`baseline.serial`). An actor is the index of a request, 0 or
@@ -18,8 +18,11 @@ import {
   namesOf,
   varies,
 } from './baseline.ts';
+import { type EffectCaveat, harmless, inDoubt } from '../intent/caveats.ts';
 import { findWrongCells } from './cell-rules.ts';
 import { essential, type RowFact, subtractFacts } from './facts.ts';
+import { judgeLosersChanges } from './leftover-rules.ts';
+import { pendingCaveat } from './pending-work.ts';
 import {
   findDestroyedRows,
   findWrongRows,
@@ -30,12 +33,12 @@ import {
 } from './row-rules.ts';
 import {
   describeBothSucceeded,
-  hasRedirect,
+  redirectCaveat,
   type Ruling,
   ruling,
   type TrialEvidence,
-  violationIf,
 } from './ruling.ts';
+import { requiredFacts } from './shortfall.ts';
 import { hasSymbol } from './symbols.ts';
 import { effectiveCalls, effectOfFact } from './effects.ts';
 import { delimitedWords } from './names.ts';
@@ -55,7 +58,7 @@ export function judgeRace(evidence: TrialEvidence): Ruling[] {
     const found = bothAccepted ?? findIgnoredSuccess(evidence);
     return found ? [found] : [];
   }
-  if (succeeded.includes(false)) return [judgeLoser(evidence)];
+  if (succeeded.includes(false)) return judgeLoser(evidence);
   const found = [...destroyed, ...findWrongRows(evidence), ...findWrongCells(evidence)];
   return found.length > 0
     ? found
@@ -63,18 +66,15 @@ export function judgeRace(evidence: TrialEvidence): Ruling[] {
 }
 
 /** A request did not succeed. Either the winner's change is missing, or the loser left changes. */
-function judgeLoser(evidence: TrialEvidence): Ruling {
-  const { baseline, run, succeeded, isFinal, when } = evidence;
+function judgeLoser(evidence: TrialEvidence): Ruling[] {
   const [name] = namesOf(missingFactsOfWinner(evidence));
-  if (name !== undefined) {
-    const summary = `an acknowledged change of ${name} is missing ${when}`;
-    return ruling(violationIf(isFinal && !hasRedirect(run)), 'lost-write', name, summary);
-  }
-  const loser = succeeded.indexOf(false);
-  const { id } = baseline.subject.requests[loser]!;
-  const summary = `${id} gets ${run.replies[loser]?.status} but leaves changes ${when}`;
-  return ruling('warning', 'loser-left-changes', id, summary);
+  if (name === undefined) return judgeLosersChanges(evidence);
+  const summary = `an acknowledged change of ${name} is missing ${evidence.when}`;
+  return [ruling('lost-write', name, summary, caveatOfLoss(evidence))];
 }
+
+const caveatOfLoss = (evidence: TrialEvidence): EffectCaveat | undefined =>
+  pendingCaveat(evidence) ?? redirectCaveat(evidence.run);
 
 function missingFactsOfWinner(evidence: TrialEvidence): RowFact[] {
   const { baseline, run, allowed, changed, succeeded } = evidence;
@@ -101,10 +101,14 @@ function judgeMixture(evidence: TrialEvidence): Ruling {
     alone.every(({ facts }) => facts.length > 0 && subtractFacts(facts, run.facts).length === 0);
   if (isSecondIgnored && hasBothEffects) {
     const summary = `${opening} and changed ${name}, but when run serially the second has no effect`;
-    return ruling('violation', 'write-skew', name, summary);
+    return ruling('write-skew', name, summary);
   }
   const summary = `${opening}, but ${name} ends as in neither serial order`;
-  return ruling('warning', 'not-serializable', subject.id, summary);
+  // A log of two overlapping changes has both rows, but with other old values than a serial run.
+  const caveat = requiredFacts(baseline, changed).every(({ kind }) => kind === 'insert')
+    ? harmless('no row is missing or doubled, and no stored value is wrong')
+    : (pendingCaveat(evidence) ?? inDoubt('dsp cannot tell whether these values belong together'));
+  return ruling('not-serializable', subject.id, summary, caveat);
 }
 
 /**
@@ -140,8 +144,9 @@ function findBothAccepted(evidence: TrialEvidence): Ruling | undefined {
   };
   const refusal = refusalIn(baseline.serial[0]!);
   const summary = `${describeBothSucceeded(evidence)}, but when run serially the second gets ${refusal?.status}`;
+  const caveat = hasWorkedTwice() ? undefined : harmless('nothing was granted twice');
   return {
-    ...ruling(violationIf(hasWorkedTwice()), 'both-accepted', title, summary),
+    ...ruling('both-accepted', title, summary, caveat),
     damage: { isAcknowledged: true, left: differences.map(effectOfFact) },
     ...(isDeletion && repeatedRecordsIn(evidence)),
   };
@@ -172,7 +177,7 @@ function isOneDeletion(evidence: TrialEvidence): boolean {
  * it, and an item that was added meanwhile is acknowledged, but is not in the order.
  */
 function findIgnoredSuccess(evidence: TrialEvidence): Ruling | undefined {
-  const { baseline, run, acceptingOrders, succeeded, isFinal } = evidence;
+  const { baseline, run, acceptingOrders, succeeded } = evidence;
   const refusingOrder = baseline.serial.find((order) => !acceptingOrders.includes(order));
   if (succeeded.includes(false) || refusingOrder === undefined) return undefined;
   const differences = essential(differingFacts(run, acceptingOrders[0]!));
@@ -188,8 +193,9 @@ function findIgnoredSuccess(evidence: TrialEvidence): Ruling | undefined {
   const [name] = namesOf(outdated.length > 0 ? outdated : differences);
   const { id } = baseline.subject.requests[ignored]!;
   const summary = `${describeBothSucceeded(evidence)}, but ${name} ends as if ${id} had been refused`;
-  const isLost = outdated.length > 0 && isFinal && !hasRedirect(run);
-  return ruling(violationIf(isLost), 'lost-write', name!, summary);
+  const caveat =
+    outdated.length > 0 ? caveatOfLoss(evidence) : harmless('nothing outdated was stored');
+  return ruling('lost-write', name!, summary, caveat);
 }
 
 /** The updates of rows that the other request deletes, like a deposit to a closed account. */
@@ -225,12 +231,13 @@ function hasGrantedTwice({ baseline, run }: TrialEvidence): boolean {
 export function findTornReads(evidence: TrialEvidence): Ruling[] {
   const { baseline, succeeded, when } = evidence;
   if (succeeded.includes(false)) return [];
+  const caveat = harmless('it has only overlapped a change');
   return baseline.subject.requests
     .filter(
       ({ action }, actor) => action in baseline.nothing.reads && hasUnusualBody(evidence, actor),
     )
     .map(({ id }) =>
-      ruling('warning', 'wrong-read', id, `${id} returns what no serial run gives ${when}`),
+      ruling('wrong-read', id, `${id} returns what no serial run gives ${when}`, caveat),
     );
 }
 

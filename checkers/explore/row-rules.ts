@@ -6,17 +6,18 @@
  */
 import { fields } from '../../src/core/data/fields.ts';
 import type { RowRepeats } from '../../src/core/model/explore.ts';
+import { byDeclaration, harmless } from '../intent/caveats.ts';
 import { factsAt, type MaskedObservation, namesOf, onePerLabel } from './baseline.ts';
 import { contentOf, essential, isCellFact, type RowFact } from './facts.ts';
 import { json } from './masks.ts';
 import { isBookkeepingColumn } from './names.ts';
+import { pendingCaveat } from './pending-work.ts';
 import {
   describeBothSucceeded,
-  hasRedirect,
+  redirectCaveat,
   type Ruling,
   ruling,
   type TrialEvidence,
-  violationIf,
 } from './ruling.ts';
 import { isSymbolOrMask, symbolOf } from './symbols.ts';
 import { effectOfFact } from './effects.ts';
@@ -45,12 +46,7 @@ export function findDestroyedRows({ baseline, run, when }: TrialEvidence): Rulin
   return namesOf(
     deleted.filter((fact) => !usual.has(fact.text) && isSurplus(fact) && hasKey(fact)),
   ).map((name) =>
-    ruling(
-      'violation',
-      'destroyed-rows',
-      name,
-      `rows that both serial orders keep are deleted ${when}`,
-    ),
+    ruling('destroyed-rows', name, `rows that both serial orders keep are deleted ${when}`),
   );
 }
 
@@ -82,17 +78,17 @@ export function findWrongTotal(evidence: TrialEvidence): Ruling | undefined {
     if (column === undefined) continue;
     const name = `${parent.table}.${column}`;
     const summary = `${describeBothSucceeded(evidence)}, but ${name} disagrees with the rows that refer to it`;
-    return ruling(violationIf(evidence.isFinal), 'wrong-value', name, summary);
+    return ruling('wrong-value', name, summary, pendingCaveat(evidence));
   }
   return undefined;
 }
 
 function findMissingRows(evidence: TrialEvidence, fact: RowFact): Ruling | undefined {
-  const { acceptingOrders, run, isFinal, when } = evidence;
+  const { acceptingOrders, run, when } = evidence;
   const count = factsAt(run, fact).length;
   if (acceptingOrders.some((order) => factsAt(order, fact).length <= count)) return undefined;
   const summary = `an acknowledged change of ${fact.name} is missing ${when}`;
-  return ruling(violationIf(isFinal && !hasRedirect(run)), 'lost-write', fact.name, summary);
+  return ruling('lost-write', fact.name, summary, pendingCaveat(evidence) ?? redirectCaveat(run));
 }
 
 /**
@@ -104,15 +100,17 @@ function findMissingRows(evidence: TrialEvidence, fact: RowFact): Ruling | undef
  *     both, as sets   each replaces the tags, and both lists stay   duplicate-rows, as a warning
  */
 function findExtraRows(evidence: TrialEvidence, fact: RowFact): Ruling | undefined {
-  const { baseline, run, isFinal } = evidence;
+  const { baseline, run } = evidence;
   const writerCount = baseline.alone.filter((each) => factsAt(each, fact).length > 0).length;
   const countOrdinary = (rows: readonly RowFact[]): number =>
     [...new Set(rows)].reduce((sum, row) => sum + (isSetApart(evidence, row) ? 0 : row.count), 0);
   if (fact.kind !== 'insert' || writerCount === 0) return undefined;
   if (!exceedsSerial(evidence, fact, countOrdinary)) return undefined;
   const summary = `${describeBothSucceeded(evidence)}, and left more rows in ${fact.name} than a serial run`;
-  if (writerCount === 1) return ruling(violationIf(isFinal), 'leftover-rows', fact.name, summary);
-  if (mayBeRepeated(evidence, fact)) return ruling('warning', 'duplicate-rows', fact.name, summary);
+  if (writerCount === 1)
+    return ruling('leftover-rows', fact.name, summary, pendingCaveat(evidence));
+  if (mayBeRepeated(evidence, fact))
+    return ruling('duplicate-rows', fact.name, summary, byDeclaration('they may be repeated'));
   const hasDeletes = run.facts.some(({ kind, table }) => kind === 'delete' && table === fact.table);
   const isMerge =
     hasDeletes &&
@@ -121,8 +119,11 @@ function findExtraRows(evidence: TrialEvidence, fact: RowFact): Ruling | undefin
       fact,
       (rows, ofDigest) => ofDigest?.rows ?? repeatsIn(rows.map(contentOf)),
     );
+  const caveat = isMerge
+    ? harmless('the two sets are merged, and no row is there twice')
+    : undefined;
   return {
-    ...ruling(violationIf(!isMerge), 'duplicate-rows', fact.name, summary),
+    ...ruling('duplicate-rows', fact.name, summary, caveat),
     ...repeatedRecordsIn(evidence),
   };
 }
@@ -172,7 +173,7 @@ function findRepeatedValues(evidence: TrialEvidence, fact: RowFact): Ruling[] {
     .map((column) => {
       const name = `${fact.table}.${column}`;
       const summary = `${describeBothSucceeded(evidence)} with the same ${name}, which differs in a serial run`;
-      return ruling('violation', 'duplicate-value', name, summary);
+      return ruling('duplicate-value', name, summary);
     });
 }
 

@@ -3,9 +3,11 @@
  * two requests with an injected failure or a race. Its references are undisturbed runs of the same
  * requests, an actor is the index of a request, and a fact is a changed row or cell.
  */
+import type { Grade, Harm } from '../../src/core/findings/grades.ts';
 import type { Actor, Disturbance } from '../../src/core/model/explore.ts';
-import type { ReferenceBaseline, MaskedObservation } from './baseline.ts';
+import { type MaskedObservation, type ReferenceBaseline, statusesOf } from './baseline.ts';
 import type { RowFact } from './facts.ts';
+import { type EffectCaveat, gradeWith, inDoubt } from '../intent/caveats.ts';
 import type { RequestDamage } from '../intent/damage.ts';
 import type { Graded } from '../intent/grades.ts';
 
@@ -35,10 +37,11 @@ export interface TrialEvidence {
 }
 
 export interface Ruling {
-  /** A violation fails the run, and a warning is only reported. */
-  readonly grade: 'violation' | 'warning';
+  /** Follows from the type and the caveat. An undecided ruling makes the run `unknown`. */
+  readonly grade: 'violation' | 'undecided' | 'warning';
   /** The kind of bug, such as `lost-update`. */
-  readonly type: string;
+  readonly type: RulingType;
+  readonly caveat?: EffectCaveat | undefined;
   /**
    * What the bug is about. It identifies the bug across runs, so it has names of tables, columns,
    * requests or checks, and no values.
@@ -53,30 +56,39 @@ export interface Ruling {
   readonly dependsOnIntent?: true;
 }
 
-export const ruling = (
-  grade: Ruling['grade'],
-  type: string,
+export function ruling(
+  type: RulingType,
   title: string,
   summary: string,
-): Ruling => ({ grade, type, title, summary });
+  caveat?: EffectCaveat,
+): Ruling {
+  const { kind, undecided } = gradeOfRuling({ type, caveat });
+  const lesserGrade = undecided ? 'undecided' : 'warning';
+  return {
+    grade: kind === 'note' ? lesserGrade : 'violation',
+    type,
+    title,
+    summary: caveat === undefined ? summary : `${summary}; ${caveat.reason}`,
+    caveat,
+  };
+}
 
-/** A ruling with one of the grades that the sweep has too. A warning says why it is one. */
+/** A ruling on evidence that the sweep weighs in the same way. */
 export const gradedRuling = (
   { damage, caveat }: Graded,
-  type: string,
+  type: RulingType,
   title: string,
   summary: string,
-): Ruling => ({
-  grade: violationIf(caveat === undefined),
-  type,
-  title,
-  summary: caveat === undefined ? summary : `${summary}; ${caveat}`,
-  damage,
-  dependsOnIntent: true,
-});
+): Ruling => ({ ...ruling(type, title, summary, caveat), damage, dependsOnIntent: true });
 
-export const violationIf = (isCertain: boolean): Ruling['grade'] =>
-  isCertain ? 'violation' : 'warning';
+/** Adds a caveat to a violation. Any other ruling has one already. */
+export const withCaveat = (found: Ruling, caveat: EffectCaveat | undefined): Ruling =>
+  found.grade === 'violation'
+    ? { ...found, ...ruling(found.type, found.title, found.summary, caveat) }
+    : found;
+
+export const gradeOfRuling = ({ type, caveat }: Pick<Ruling, 'type' | 'caveat'>): Grade =>
+  gradeWith(harmByType[type], caveat);
 
 /**
  * Whether any reply is a redirect. A form redirects after an error too, so such a reply does not
@@ -85,54 +97,63 @@ export const violationIf = (isCertain: boolean): Ruling['grade'] =>
 export const hasRedirect = ({ replies }: MaskedObservation): boolean =>
   replies.some((reply) => reply?.status.startsWith('3'));
 
+export const redirectCaveat = (run: MaskedObservation): EffectCaveat | undefined =>
+  hasRedirect(run) ? inDoubt('the redirect may lead to an error page') : undefined;
+
+export const describeResponse = ({ baseline, run, when }: TrialEvidence): string =>
+  `${baseline.subject.requests[0]!.id} got ${statusesOf(run)} ${when}`;
+
 export const describeBothSucceeded = ({ baseline }: TrialEvidence): string =>
   `${baseline.subject.requests.map(({ id }) => id).join(' and ')} both succeeded`;
 
-/** The user's own checks come first, and then whatever damages data. */
-const typesByHarm = [
-  'broken-check',
-  'assertion',
-  'broken-afterwards',
-  'destroyed-rows',
-  'both-accepted',
-  'lost-update',
-  'lost-write',
-  'acknowledged-but-lost',
-  'lost-work',
-  'stuck-work',
-  'undone-call',
-  'applied-twice',
-  'stale-callback',
-  'write-skew',
-  'wrong-value',
-  'reverted-update',
-  'duplicate-rows',
-  'leftover-rows',
-  'acknowledged-but-partial',
-  'duplicate-value',
-  'repeated-call',
-  'refused-but-applied',
-  'partial',
-  'unrecorded-call',
-  'unfinished-work',
-  'job-differs',
-  'loser-left-changes',
-  'not-serializable',
+/** In the order of the report: first the user's own checks, and then whatever damages data. */
+const harmByType = {
+  'broken-check': 'broken-invariant',
+  assertion: 'wrong-result',
+  'broken-afterwards': 'wrong-result',
+  'destroyed-rows': 'loss',
+  'both-accepted': 'duplicate',
+  'lost-update': 'loss',
+  'lost-write': 'loss',
+  'acknowledged-but-lost': 'loss',
+  'lost-work': 'loss',
+  'stuck-work': 'loss',
+  'undone-call': 'loss',
+  'applied-twice': 'duplicate',
+  'stale-callback': 'wrong-result',
+  'write-skew': 'wrong-result',
+  'wrong-value': 'wrong-result',
+  'reverted-update': 'loss',
+  'duplicate-rows': 'duplicate',
+  'leftover-rows': 'wrong-result',
+  'acknowledged-but-partial': 'loss',
+  'duplicate-value': 'duplicate',
+  'repeated-call': 'duplicate',
+  'refused-but-applied': 'wrong-result',
+  partial: 'loss',
+  'unrecorded-call': 'loss',
+  'unfinished-work': 'none',
+  'job-differs': 'none',
+  'loser-left-changes': 'wrong-result',
+  'not-serializable': 'wrong-result',
   // These leave the data intact.
-  'stale-read',
-  'crash',
-  'open-transaction',
-  'hang',
-  'no-recovery',
-  'wrong-read',
-  'unsettled',
-  'race-error',
-  'incidental-change',
-];
+  'stale-read': 'wrong-result',
+  crash: 'crash',
+  'open-transaction': 'stall',
+  hang: 'stall',
+  'no-recovery': 'stall',
+  'wrong-read': 'wrong-result',
+  unsettled: 'none',
+  'race-error': 'none',
+  'incidental-change': 'none',
+} as const satisfies Record<string, Harm | 'none'>;
 
-const gradeOrder: readonly Ruling['grade'][] = ['violation', 'warning'];
+export type RulingType = keyof typeof harmByType;
+
+const typeOrder = Object.keys(harmByType);
+const gradeOrder: readonly Ruling['grade'][] = ['violation', 'undecided', 'warning'];
 
 /** Sorts rulings, the most harmful first. */
 export const byHarm = (a: Ruling, b: Ruling): number =>
   gradeOrder.indexOf(a.grade) - gradeOrder.indexOf(b.grade) ||
-  typesByHarm.indexOf(a.type) - typesByHarm.indexOf(b.type);
+  typeOrder.indexOf(a.type) - typeOrder.indexOf(b.type);

@@ -4,14 +4,22 @@
  */
 import { fields } from '../../src/core/data/fields.ts';
 import type { Statement } from '../../src/core/model/explore.ts';
-import type { MissingEffect } from '../intent/damage.ts';
+import { type EffectCaveat, harmless } from '../intent/caveats.ts';
+import type { LeftEffect, MissingEffect } from '../intent/damage.ts';
 import type { Shortfall } from '../intent/grades.ts';
 import { isStateWord } from '../intent/polls.ts';
+import { receiptOfRepetition } from '../intent/responses.ts';
 import { factsAt, type MaskedObservation, type ReferenceBaseline } from './baseline.ts';
-import { effectOfCall, effectOfFact, effectiveCalls, effectsOfRun } from './effects.ts';
+import {
+  effectOfCall,
+  effectOfFact,
+  effectiveCalls,
+  effectsOfRun,
+  receiptOfCalls,
+} from './effects.ts';
 import { essential, isCellFact, type RowFact, subtractFacts } from './facts.ts';
 import { isBookkeepingColumn } from './names.ts';
-import { hasRedirect, type TrialEvidence } from './ruling.ts';
+import { redirectCaveat, type TrialEvidence } from './ruling.ts';
 import { unranked } from './symbols.ts';
 
 export interface LackedEffect extends MissingEffect {
@@ -32,12 +40,26 @@ export function shortfallOf(evidence: TrialEvidence): TrialShortfall {
     isAcknowledged: succeeded[0]!,
     missing,
     // A retry that completes the request has set its stamps again.
-    left: effectsOfRun(run).filter(({ name }) => retry !== 'completes' || !stamps.includes(name)),
+    left: leftEffects(baseline, run).filter(
+      ({ name }) => retry !== 'completes' || !stamps.includes(name),
+    ),
     isDeferred: run.replies[0]?.status === '202' && !baseline.predatesIntents,
-    isAbandoned: run.isAbandoned === true,
     isResent: baseline.subject.requests[0]!.isIdempotent === true && retry === 'completes',
     retry,
   };
+}
+
+/** The references show whether each call of a route makes a new object. */
+function leftEffects({ references }: ReferenceBaseline, run: MaskedObservation): LeftEffect[] {
+  const callsByName = Map.groupBy(
+    [run, ...references.alone[0]!].flatMap((each) => [...effectiveCalls(each)]),
+    ([route, [call]]) => effectOfCall(route, call!).name,
+  );
+  return effectsOfRun(run).map((effect) => {
+    if (effect.kind !== 'call') return effect;
+    const calls = callsByName.get(effect.name)!.map(([, all]) => all);
+    return Object.assign(effect, { receipt: receiptOfCalls(calls) });
+  });
 }
 
 /** The facts that are neither bookkeeping nor optional. */
@@ -118,7 +140,8 @@ function retryOutcomeOf(
     ...missingRows(baseline, retry),
     ...missingCalls(baseline, [run, retry]),
   ]);
-  if (lacking.length === 0) return surplusOver(alone[0]!).length === 0 ? 'completes' : 'repeats';
+  const hasRepeated = surplusOver(alone[0]!).length > 0 || hasActedAgain(baseline, run, retry);
+  if (lacking.length === 0) return hasRepeated ? 'repeats' : 'completes';
   const names = new Set(lacking.map(({ name }) => name));
   const isUnchanged = intents.withoutOptional(missing).every(({ name }) => names.has(name));
   const hasStoredMore = requiredFacts(baseline, subtractFacts(retry.facts, run.facts)).length > 0;
@@ -127,15 +150,46 @@ function retryOutcomeOf(
   return isUnchanged && retry.replies[0]?.outcome !== 'failed' ? 'changes-nothing' : undefined;
 }
 
+/** Whether the retry has made a call of the first attempt again, and got a second object. */
+function hasActedAgain(
+  { intents }: ReferenceBaseline,
+  run: MaskedObservation,
+  retry: MaskedObservation,
+): boolean {
+  const again = effectiveCalls(retry);
+  return [...effectiveCalls(run)].some(([route, calls]) => {
+    const effect = effectOfCall(route, calls[0]!);
+    const repeated = again.get(route)?.filter(({ hasIdempotencyKey }) => !hasIdempotencyKey) ?? [];
+    if (repeated.length === 0 || effect.kind !== 'call') return false;
+    if (intents.is(effect, 'optional') || intents.is(effect, 'at-least-once')) return false;
+    const results = [...calls, ...repeated].map(({ result = '' }) => result);
+    return receiptOfRepetition(results, calls.length) === 'acted';
+  });
+}
+
 /** One effect for each title: first the rows, sorted by name, and then the calls. */
 export const onePerTitle = (missing: readonly LackedEffect[]): LackedEffect[] =>
   [...new Map(missing.map((each) => [each.title, each])).values()].toSorted(
     (a, b) => Number(!a.fact) - Number(!b.fact) || (a.title < b.title ? -1 : 1),
   );
 
+/** A count that has only gone up by one may be a fencing token, unless it blocks the retry. */
+export function attemptCountCaveat({
+  baseline,
+  run,
+  retry,
+}: TrialEvidence): EffectCaveat | undefined {
+  if (retry?.replies[0]?.outcome === 'refused' && !isTurnedAway(retry)) return undefined;
+  const stored = requiredFacts(baseline, run.facts);
+  const isIncrement = (fact: RowFact): boolean =>
+    isCellFact(fact) && Number(fact.value) - Number(fact.before) === 1;
+  return stored.length > 0 && stored.every(isIncrement)
+    ? harmless('it may only have counted an attempt')
+    : undefined;
+}
+
 /** Why the reply may not have promised the request's effects. */
-export function fallbackOf({ baseline, run }: TrialEvidence): string | undefined {
+export function fallbackOf({ baseline, run }: TrialEvidence): EffectCaveat | undefined {
   const { line, isRead = line.startsWith('GET ') } = baseline.subject.requests[0]!;
-  if (isRead) return 'what a read stores may be optional';
-  return hasRedirect(run) ? 'the redirect may lead to an error page' : undefined;
+  return isRead ? harmless('what a read stores may be optional') : redirectCaveat(run);
 }

@@ -131,8 +131,8 @@ describe('a kill', () => {
 test.each([
   ['stall', 'violation'],
   ['duplicate', 'violation'],
-  ['kill', 'warning'],
-] as const)('a call that is repeated after a %s is a %s', (kind, grade) => {
+  ['kill', 'undecided'],
+] as const)('a call that is repeated after a %s is graded as %s', (kind, grade) => {
   const mail = () => call('POST /mails');
   const trial = after(kind, finished(200, [order()], [mail(), mail()]));
   expect(

@@ -7,17 +7,14 @@
  * the rules here cover the rows.
  */
 import { fields } from '../../src/core/data/fields.ts';
-import type { TableRoles } from '../../src/core/model/explore.ts';
+import { isServiceCall } from '../../src/wire/protocols/registry.ts';
 import { briefOf } from '../../src/wire/brief.ts';
-import {
-  factsAt,
-  type MaskedObservation,
-  onePerLabel,
-  type ReferenceBaseline,
-} from './baseline.ts';
+import { factsAt, onePerLabel } from './baseline.ts';
+import { harmless } from '../intent/caveats.ts';
 import { gradeShortfall } from '../intent/grades.ts';
-import { effectiveCalls, effectOfCall } from './effects.ts';
+import { effectiveCalls, effectOfCall, routeOfCall } from './effects.ts';
 import {
+  attemptCountCaveat,
   fallbackOf,
   isTurnedAway,
   type LackedEffect,
@@ -27,26 +24,11 @@ import {
 } from './shortfall.ts';
 import { essential, isCellFact, type RowFact, subtractFacts } from './facts.ts';
 import { json } from './masks.ts';
-import { bareName, isBookkeepingColumn } from './names.ts';
+import { isBookkeepingColumn } from './names.ts';
 import { isDecimal } from './noise.ts';
-import { gradedRuling, type Ruling, ruling, type TrialEvidence, violationIf } from './ruling.ts';
+import { isIn, pendingCaveat } from './pending-work.ts';
+import { gradedRuling, type Ruling, ruling, type TrialEvidence } from './ruling.ts';
 import { isSymbolOrMask } from './symbols.ts';
-
-export const isIn = (
-  { references }: ReferenceBaseline,
-  part: keyof TableRoles,
-  { table }: Pick<RowFact, 'table'>,
-): boolean => references.tableRoles?.[part].includes(bareName(table)) === true;
-
-/** Whether a poll may still find work: its tables hold something that no reference ends with. */
-export function hasUnfinishedRows(baseline: ReferenceBaseline, run: MaskedObservation): boolean {
-  const polled = essential(run.facts).filter((fact) => isIn(baseline, 'polled', fact));
-  return baseline.expected.every(({ facts }) => subtractFacts(polled, facts).length > 0);
-}
-
-/** Whether a timer looks at the stored rows. It may repair them once they are old enough. */
-export const isReadByTimer = (baseline: ReferenceBaseline, { facts }: MaskedObservation): boolean =>
-  essential(facts).some((fact) => isIn(baseline, 'watched', fact));
 
 /**
  * Judges what a kill has left undone. Returns undefined if the request's own rows only record an
@@ -55,7 +37,7 @@ export const isReadByTimer = (baseline: ReferenceBaseline, { facts }: MaskedObse
  *     left behind                                  example                          ruling
  *     only rows that a complete run has too        an order without its shipment    lost-work
  *     a row in a state that no timer looks at      an order that stays `placed`     stuck-work
- *     something from which the work may resume     a leased job, an outbox row      a warning
+ *     something from which the work may resume     a leased job, an outbox row      unfinished-work
  */
 export function judgeKill(evidence: TrialEvidence): Ruling[] | undefined {
   const { baseline, run, succeeded, when } = evidence;
@@ -64,11 +46,9 @@ export function judgeKill(evidence: TrialEvidence): Ruling[] | undefined {
   const shortfall = shortfallOf(evidence);
   if (shortfall.missing.length === 0) return undefined;
   const extra = requiredFacts(baseline, subtractFacts(run.facts, baseline.alone[0]!.facts));
-  const stored = requiredFacts(baseline, run.facts);
   const lacksOwnRows = shortfall.missing.some(({ fact }) => fact && isIn(baseline, 'own', fact));
-  // A count that has only gone up by one may be a fencing token.
-  const isOnlyCounted = lacksOwnRows && stored.length > 0 && stored.every(isIncrement);
-  const isUnfinished = isOnlyCounted || (lacksOwnRows && extra.length > 0);
+  const counted = lacksOwnRows ? attemptCountCaveat(evidence) : undefined;
+  const isUnfinished = counted !== undefined || (lacksOwnRows && extra.length > 0);
   // An older recording has not watched whether a timer repairs these.
   const isUnwatched = baseline.predatesIntents && (isUnfinished || shortfall.retry === 'completes');
   const graded = gradeShortfall(
@@ -77,14 +57,13 @@ export function judgeKill(evidence: TrialEvidence): Ruling[] | undefined {
       isCommitted: !lacksOwnRows,
       uncertainty: (missing) =>
         isUnwatched || mayResume(evidence, missing, extra) ? stillOpen : undefined,
-      fallback: () =>
-        isOnlyCounted ? 'it may only have counted an attempt' : fallbackOf(evidence),
+      fallback: () => counted ?? fallbackOf(evidence),
     },
     baseline.intents,
   );
   if (graded === undefined || (graded.caveat === stillOpen && shortfall.retry === 'completes'))
     return [];
-  if (graded.caveat !== undefined && isUnfinished) return undefined;
+  if (graded.caveat?.kind === 'harmless' && isUnfinished) return undefined;
 
   const missing = shortfall.missing.filter((each) => graded.damage.missing!.includes(each));
   // The job's own row is the subject only if no other row is missing.
@@ -106,7 +85,7 @@ function describeLack({ kind, title, call }: LackedEffect): string {
   return kind === 'role' ? 'never sends its mail' : `never calls ${briefOf('http', call.text)}`;
 }
 
-const stillOpen = 'the service may still complete that';
+const stillOpen = harmless('the service may still complete that');
 
 /** `extra` are the facts that no undisturbed execution has. */
 function mayResume(
@@ -127,26 +106,44 @@ function mayResume(
   return extra.some(isTransient) || missing.every(isOfEndedJob);
 }
 
-const isIncrement = (fact: RowFact): boolean =>
-  isCellFact(fact) && Number(fact.value) - Number(fact.before) === 1;
-
-/** No transaction can include an outside call. With an idempotency key, a retry is safe. */
-function findUnrecordedCall({ baseline, run, when }: TrialEvidence): Ruling[] {
+/**
+ * The request has stored nothing, so the service cannot know of a call that it has made. With an
+ * idempotency key, the client's retry is safe.
+ */
+function findUnrecordedCall(evidence: TrialEvidence): Ruling[] {
+  const { baseline, run, when } = evidence;
   const { id } = baseline.subject.requests[0]!;
   const call = [...effectiveCalls(run)]
     .filter(([route, [first]]) => !baseline.intents.is(effectOfCall(route, first!), 'optional'))
     .flatMap(([, calls]) => calls)
     .find((each) => !each.hasIdempotencyKey);
   if (call === undefined || essential(baseline.alone[0]!.facts).length === 0) return [];
+  const graded = gradeShortfall(
+    {
+      ...shortfallOf(evidence),
+      uncertainty: () =>
+        hasUnusualCall(evidence, call.to) ? harmless('a later call may have undone it') : undefined,
+    },
+    baseline.intents,
+  );
   const summary = `${call.to} accepted ${briefOf('http', call.text)} without an idempotency key, but ${id} stored nothing ${when}`;
-  return [ruling('warning', 'unrecorded-call', id, summary)];
+  return graded ? [gradedRuling(graded, 'unrecorded-call', id, summary)] : [];
+}
+
+/** Whether the node has accepted a write that no undisturbed execution sends, such as a refund. */
+function hasUnusualCall({ baseline, run }: TrialEvidence, node: string): boolean {
+  const usual = new Set(baseline.alone[0]!.statements.map(routeOfCall));
+  return run.statements
+    .filter(({ protocol, to, isError }) => isServiceCall(protocol) && to === node && !isError)
+    .some((call) => !call.text.startsWith('GET ') && !usual.has(routeOfCall(call)));
 }
 
 /**
  * Finds a value that depends on which callback arrived last. Only one shared row counts: a log of
  * the events may well say which of them came late.
  */
-export function findOverwrittenValues({ baseline, run, changed, isFinal, when }: TrialEvidence) {
+export function findOverwrittenValues(evidence: TrialEvidence): Ruling[] {
+  const { baseline, run, changed, when } = evidence;
   const once = baseline.alone[0]!;
   const callbacks = baseline.references.alone[0]![0]!.statements.filter((each) => each.isCallback);
   const bodies = callbacks.map(({ parameters }) => parameters.join());
@@ -172,7 +169,7 @@ export function findOverwrittenValues({ baseline, run, changed, isFinal, when }:
   return [...Map.groupBy(names, (name) => name.slice(0, name.lastIndexOf('.')))].map(
     ([table, columns]): Ruling => {
       const summary = `an older event wins in ${columns.join(' and ')} ${when}`;
-      return ruling(violationIf(isFinal), 'stale-callback', table, summary);
+      return ruling('stale-callback', table, summary, pendingCaveat(evidence));
     },
   );
 }

@@ -2,7 +2,7 @@
  * What a request has done wrong, in the terms that `dsp explore` and the sweep share. Grades,
  * fingerprints and the proposed declarations all follow from these fields.
  */
-import type { NamedEffect } from '../../src/core/model/intent.ts';
+import type { CallReceipt, NamedEffect } from '../../src/core/model/intent.ts';
 
 export interface MissingEffect extends NamedEffect {
   /**
@@ -14,9 +14,16 @@ export interface MissingEffect extends NamedEffect {
   readonly isStamp?: boolean | undefined;
 }
 
+export interface LeftEffect extends NamedEffect {
+  /** Only for a call. */
+  readonly receipt?: CallReceipt | undefined;
+}
+
 export interface RequestDamage {
   /** Whether the client got a response that reports success. */
   readonly isAcknowledged: boolean;
+  /** That response was a 202. */
+  readonly isDeferred?: boolean;
   readonly missing?: readonly MissingEffect[];
   /** The effects that it has had. */
   readonly left?: readonly NamedEffect[];

@@ -88,7 +88,7 @@ test('a stale cache is excused only if its entry expires', () => {
   const expiry = { role: 'cache', seconds: 60 };
   const none = new Intents({}, []);
   const declared = new Intents({ cache: 'repaired-later' }, []);
-  expect(gradeStaleness({ expiry, isWithoutFault: false }, none)!.caveat).toContain('60 s');
+  expect(gradeStaleness({ expiry, isWithoutFault: false }, none)!.caveat?.reason).toContain('60 s');
   expect(gradeStaleness({ expiry, isWithoutFault: true }, none)!.caveat).toBeUndefined();
   expect(gradeStaleness({ expiry, isWithoutFault: true }, declared)).toBeUndefined();
   expect(gradeStaleness({ expiry: undefined, isWithoutFault: false }, declared)).toMatchObject({

@@ -1,4 +1,5 @@
 /** Says what a run has assumed or taken on trust, and which declarations match nothing. */
+import { gradeOf } from '../../src/core/findings/grades.ts';
 import { intentNotes } from '../../src/core/findings/effect-notes.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { EffectIntents, NamedEffect, UnusedIntent } from '../../src/core/model/intent.ts';
@@ -49,7 +50,7 @@ function assumedNames(ofRequests: readonly Intents[]): string[] {
 function unusedWarning({ name, nearest }: UnusedIntent): Finding {
   const hint = nearest === undefined ? '' : `; did you mean ${nearest}?`;
   const summary = `effects declares ${name}, which matches nothing that this run has seen${hint}`;
-  return { ...noteOf('unused-declaration', summary), title: name, warning: true };
+  return { ...noteOf('unused-declaration', summary), title: name, ...gradeOf({ harm: 'none' }) };
 }
 
 const noteOf = (type: string, summary: string): Finding => ({

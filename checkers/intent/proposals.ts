@@ -36,8 +36,13 @@ function proposalsFor(
   if (repeated.length > 0 && (usual.length > repeated.length || repeated.every(isOutsideEffect)))
     return [[repeated, 'at-least-once', 'a repetition does no harm']];
   if (stale.length > 0) return [[stale, 'repaired-later', 'it may be stale until it expires']];
-  // A success that has had no effect at all is nothing that a team intends.
-  if (left.length === 0 || missing.length === 0) return [];
+  const ofLeft: Proposal = [left, 'optional', 'it may stay although the request fails'];
+  if (missing.length === 0) return isAcknowledged ? [] : [ofLeft];
+  // A success that has had no effect at all is nothing that a team intends, unless it was a 202.
+  if (left.length === 0)
+    return damage.isDeferred ? [[missing, 'optional', 'accepted work may be dropped']] : [];
+  // No repair can start from a call of which the service has no record.
+  if (!isAcknowledged && left.every(isOutsideEffect)) return [ofLeft];
   const state = missing.find(({ unfinished }) => unfinished === 'word');
   if (state) return [[[state], 'repaired-later', 'a job finds and finishes such rows']];
   const repair: Proposal = [missing, 'repaired-later', 'a job supplies it later'];
@@ -52,7 +57,6 @@ function proposalsFor(
     isAcknowledged ||
     missing.every((each) => isOutsideEffect(each) || each.unfinished || dispensable.has(each.name));
   if (isSideEffectMissing) return ofMissing;
-  const ofLeft: Proposal = [left, 'optional', 'it may stay although the request fails'];
   if (left.every(({ name }) => dispensable.has(name))) return [ofLeft];
   // To make most of a request optional would leave little to test.
   return missing.length > left.length ? [ofLeft, repair] : [ofLeft, ...ofMissing];

@@ -4,7 +4,7 @@
  * in a queue, or a mail. A census lists the effects that have changed since the previous one, as
  * the mark `sweep-effects`.
  */
-import type { UnusedIntent } from './intent.ts';
+import type { CallReceipt, UnusedIntent } from './intent.ts';
 
 export const effectsChecker = 'effects';
 
@@ -52,8 +52,12 @@ export interface RecordedEffect {
   readonly hasCopies?: true;
   /** Those were sent by different nodes. */
   readonly hasTwoSenders?: true;
-  /** Those were calls, and each response named a new object. */
+  /** Those were calls, and each response named a new object or had the status 201. */
   readonly hasTwoResults?: true;
+  /** Those were calls, and the responses do not show what the receiver did with the second. */
+  readonly hasUnclearResults?: true;
+  /** For calls without an idempotency key, what their responses show. */
+  readonly receipt?: CallReceipt;
   /** The row's columns that have few values: `{ status: "'paid'", sent_at: 'NULL' }`. */
   readonly state?: Readonly<Record<string, string>>;
   /** The columns of `state` that have a value with which rows start, or which they pass through. */

@@ -30,3 +30,9 @@ export interface UnusedIntent {
   readonly name: string;
   readonly nearest?: string;
 }
+
+/**
+ * What the responses to a call show: that its receiver has `acted`, or nothing, which is `unclear`.
+ * A call has no receipt if it is known to be safe, as with an idempotency key.
+ */
+export type CallReceipt = 'acted' | 'unclear';

@@ -117,14 +117,13 @@ describe('work in the process of the request', () => {
   }
   const credit: Job = (query, id) => query(addTen(id));
 
-  test('is lost in a kill, which after a 202 is a violation only if it is required', async () => {
+  test('is lost in a kill, which after a 202 is a violation unless it is optional', async () => {
     const killable = [api1];
     const { verdict, types } = await exploreLateWork(credit, 'deposit', { killable });
-    expect([verdict, types.includes('lost-work')]).toEqual(['valid', true]);
-    const effects = { wallets: 'required' } as const;
-    expect((await exploreLateWork(credit, 'deposit', { killable, effects })).summary).toBe(
-      'deposit succeeded, but never updates wallets.balance when api is killed before UPDATE wallets',
-    );
+    expect([verdict, types.includes('lost-work')]).toEqual(['invalid (safety)', true]);
+    const effects = { wallets: 'optional' } as const;
+    const declared = await exploreLateWork(credit, 'deposit', { killable, effects });
+    expect(declared.verdict).toBe('valid');
   });
 
   test('is listed as not tested if the process may not be killed', async () => {

@@ -151,13 +151,14 @@ describe('failures', () => {
     expect(types).toEqual(['acknowledged-but-lost']);
   });
 
-  test('half a change is a warning, which needs no restart', async () => {
+  test('half a change after an error is a violation, which a restart confirms', async () => {
     const deposit = async (query: Query, id: number): Promise<void> => {
       await query(addTen(id));
       await query(addTen(id + 100));
     };
     const explored = await exploreInMemory({ actions: { deposit } }, failures);
-    expect(explored).toMatchObject({ verdict: 'valid', types: ['partial'], restarts: 0 });
+    expect(explored).toMatchObject({ verdict: 'invalid (safety)', restarts: 1 });
+    expect(new Set(explored.types)).toEqual(new Set(['partial']));
   });
 });
 

@@ -23,7 +23,7 @@ import { lookoutMsMin, periodMsMax } from './timers.ts';
 const pollMs = 100;
 
 /**
- * Whether a timer may still remove this violation: a failure has left rows missing, or the timer
+ * Whether a timer may still remove this difference: a failure has left rows missing, or the timer
  * has itself worked on the half-written rows of the trial. Any other race is judged at once.
  */
 export function awaitsTimer(
@@ -31,7 +31,7 @@ export function awaitsTimer(
   { disturbance, observed }: Trial,
   { idleTimers }: BackgroundWork,
 ): boolean {
-  if (grade !== 'violation' || effect === '') return false;
+  if (grade === 'warning' || effect === '') return false;
   if (disturbance.kind !== 'race' && (damage?.missing ?? []).length > 0) return true;
   const sent = new Set(observed.statements.map(keyOf));
   return idleTimers.some(({ key }) => sent.has(key));

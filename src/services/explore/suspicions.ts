@@ -83,7 +83,8 @@ export class Suspicions {
   /** Takes the confirmed differences of one trial, and announces the worst new one. */
   report(differences: readonly TrialDifference[]): void {
     const worst = differences.find(({ key }) => !this.reported.has(key));
-    if (worst !== undefined) this.#onFinding(worst.grade, worst.summary);
+    if (worst !== undefined)
+      this.#onFinding(worst.grade === 'violation' ? 'violation' : 'warning', worst.summary);
     for (const { key } of differences) this.reported.add(key);
   }
 }

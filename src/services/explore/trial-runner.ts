@@ -8,6 +8,7 @@
  */
 import { type TrialDifference, Oracle } from '../../../checkers/explore/oracle.ts';
 import { hasTimedOut } from '../../../checkers/explore/error-rules.ts';
+import { mayQueueJob } from '../../../checkers/explore/pending-work.ts';
 import {
   type Actor,
   type Disturbance,
@@ -434,6 +435,10 @@ const reproduces = (found: TrialDifference, suspected: TrialDifference): boolean
 const withFewStatements = (observed: Observation): Observation => ({
   ...observed,
   statements: observed.statements.filter(
-    (each) => isServiceCall(each.protocol) || hasTimedOut(each) || each.handling !== undefined,
+    (each) =>
+      isServiceCall(each.protocol) ||
+      mayQueueJob(each) ||
+      hasTimedOut(each) ||
+      each.handling !== undefined,
   ),
 });

@@ -11,5 +11,6 @@ export const declarations: Readonly<Record<string, EffectIntents>> = {
     suggested_tags: 'optional',
     user_presence: 'optional',
   },
+  shipping: { 'provider POST /v1/estimates': 'optional' },
   wallet: { audit_log: 'optional', idempotency_keys: 'optional' },
 };

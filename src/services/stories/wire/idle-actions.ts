@@ -6,6 +6,7 @@
  * has run by itself several times, and each write up to the end of the calm step arrived while some
  * other action was in flight. A write at any other moment could be its own, however late.
  */
+import { gradeOf } from '../../../core/findings/grades.ts';
 import { mayHaveWritten } from '../../../../checkers/actions/suspects.ts';
 import { json, maskTimes } from '../../../../checkers/explore/masks.ts';
 import { unfinishedNote } from '../../../core/findings/unfinished-check.ts';
@@ -92,8 +93,7 @@ function findingOf(runs: readonly PerformedAction[]): Finding {
   return {
     type: 'writes-nothing',
     title: action,
-    kind: 'note',
-    warning: true,
+    ...gradeOf({ harm: 'none' }),
     summary,
     entries: [index],
   };

@@ -2,6 +2,7 @@
  * Adds notes about the wire log as a whole: unread links, a full log, and a run that wrote to no
  * database. Only an idle action of a sweep changes the verdict.
  */
+import { gradeOf } from '../../../core/findings/grades.ts';
 import { mayHaveWritten } from '../../../../checkers/actions/suspects.ts';
 import { counted } from '../../../../checkers/claims/shown.ts';
 import type { CheckResult, Finding } from '../../../core/findings/verdict.ts';
@@ -73,5 +74,12 @@ function nothingWritten(performed: readonly PerformedAction[], wire: WireLog): F
   // A log that lacks requests may lack writes too.
   if (!hasDatabase || idsWithoutLoggedRequest.size > 0) return [];
   const summary = `${counted(writers.length, 'action')} succeeded (${last.requests.at(-1)}), but dsp saw no write to a database: check the login and the responses`;
-  return [{ ...note('nothing-written', summary), title: '', warning: true, entries: [last.index] }];
+  return [
+    {
+      ...note('nothing-written', summary),
+      title: '',
+      ...gradeOf({ harm: 'none' }),
+      entries: [last.index],
+    },
+  ];
 }

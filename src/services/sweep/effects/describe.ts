@@ -1,14 +1,23 @@
 /** Reduces an action's items in one location to a `RecordedEffect`, without their data. */
 import { present } from '../../../core/data/present.ts';
 import type { RecordedEffect } from '../../../core/model/effects.ts';
+import type { CallReceipt } from '../../../core/model/intent.ts';
 import { redactor } from '../../../redaction/current.ts';
 import type { Ownership } from './owners.ts';
 import { type ItemList, type Item, withoutGenerated, withoutNumbers } from './items.ts';
 import type { TableUses } from './table-use.ts';
 import { isStateWord } from '../../../../checkers/intent/polls.ts';
-import { nameNewObjects } from '../../../../checkers/intent/responses.ts';
+import {
+  hasNewId,
+  receiptOfRepetition,
+  reportsCreation,
+} from '../../../../checkers/intent/responses.ts';
 
 type Owned = NonNullable<ReturnType<Ownership['byId']['get']>>;
+type Copies = Pick<
+  RecordedEffect,
+  'hasCopies' | 'hasTwoSenders' | 'hasTwoResults' | 'hasUnclearResults'
+>;
 type RowState = Pick<RecordedEffect, 'state' | 'passing' | 'sought'>;
 
 /** A column with more states than this holds data, such as names. */
@@ -44,12 +53,13 @@ export class EffectDescriber {
     const accepted = owned.filter(
       ({ item }) => (item.request?.outcome ?? 'accepted') === 'accepted',
     );
-    const { table } = this.#collection;
+    const { table, location } = this.#collection;
     return {
       count: accepted.length,
       ...(table
         ? this.#rowState(accepted)
         : present({ unconfirmed: countOf('unconfirmed'), failed: countOf('failed') })),
+      ...(location.kind === 'call' && present({ receipt: receiptOf(accepted) })),
       ...(accepted.length > 1 && this.#copiesIn(accepted)),
     };
   }
@@ -80,20 +90,22 @@ export class EffectDescriber {
     };
   }
 
-  #copiesIn(owned: Owned): Pick<RecordedEffect, 'hasCopies' | 'hasTwoSenders' | 'hasTwoResults'> {
+  #copiesIn(owned: Owned): Copies {
     const groups = Map.groupBy(owned, ({ item }) => this.#contentOf(item));
     const copies = groups.values().find(areRepeated);
     if (copies === undefined) return {};
-    const { table } = this.#collection;
+    const { table, location } = this.#collection;
     const requests = copies.flatMap(({ item }) => item.request ?? []);
     const hasTwoSenders = table
       ? this.#uses.hasTwoSenders(table, copies[0]!.via)
       : new Set(requests.map(({ from }) => from)).size > 1;
-    const hasTwoResults = nameNewObjects(requests.map(({ result }) => result));
+    const results = requests.map(({ result }) => result);
+    const receipt = location.kind === 'call' ? receiptOfRepetition(results) : undefined;
     return {
       hasCopies: true,
       ...(hasTwoSenders && { hasTwoSenders }),
-      ...(hasTwoResults && { hasTwoResults }),
+      ...(receipt === 'acted' && { hasTwoResults: true }),
+      ...(receipt === 'unclear' && { hasUnclearResults: true }),
     };
   }
 
@@ -107,6 +119,16 @@ export class EffectDescriber {
     });
     return JSON.stringify(masked);
   }
+}
+
+function receiptOf(calls: Owned): CallReceipt | undefined {
+  const unkeyed = calls.filter(({ item }) => item.request?.idempotency === undefined);
+  if (unkeyed.length === 0) return undefined;
+  const hasActed = unkeyed.some(({ item: { request, cells } }) => {
+    const result = request?.result ?? '';
+    return reportsCreation(result) || hasNewId(result, Object.values(cells).join(' '));
+  });
+  return hasActed ? 'acted' : 'unclear';
 }
 
 /** Calls with one idempotency key are one call to their receiver. */

@@ -3,6 +3,7 @@
  * action is incomplete without an excuse. It only writes marks, and asks the checker's own judge
  * what they mean.
  */
+import { preventsPass } from '../../../../checkers/intent/caveats.ts';
 import { EffectJudge } from '../../../../checkers/effects/judge.ts';
 import { writingRequests } from '../../../../checkers/effects/usual.ts';
 import { type Entry, isClient, isNemesis, type Key } from '../../../core/history/entry.ts';
@@ -148,7 +149,9 @@ export class EffectWatcher {
     const limitNs = (): number =>
       cluster.clock.now() - originNs - (plan.recoveryBoundSeconds + 1) * nsPerSecond;
     await this.#awaitWhile(() =>
-      this.#judge.open.some(({ caveat, actions }) => !caveat || actions[0].returnNs > limitNs()),
+      this.#judge.open.some(
+        ({ caveat, actions }) => preventsPass(caveat) || actions[0].returnNs > limitNs(),
+      ),
     );
   }
 
