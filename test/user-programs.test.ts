@@ -35,7 +35,6 @@ const starters: Readonly<Record<string, string>> = {
   'runtimes/leftovers/lock': 'mkfifo',
   'runtimes/network/datagrams/helper': "dsp's programs for UDP",
   'runtimes/network/egress/guard-main': 'ip, nft',
-  'runtimes/network/forwarding/resets': 'a trial of ss',
   'runtimes/network/namespaces/available': 'a trial of namespaces',
   'runtimes/network/namespaces/host-routes': 'ip',
   'runtimes/network/namespaces/namespaces': 'the keepers of namespaces, ip, nft',

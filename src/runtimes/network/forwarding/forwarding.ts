@@ -5,32 +5,30 @@
  * Probes always pass the proxy. They would confirm a fault that the traffic avoids, so `install`
  * ends the forwarding by itself.
  */
-import { clientsHost, type HostPair, type Link, linkName } from '../../../core/model/ids.ts';
+import { type HostPair, type Link, linkName } from '../../../core/model/ids.ts';
 import type { OpenLinks } from '../../../network/links/links.ts';
 import { batchedChanges } from '../namespaces/batched-changes.ts';
-import { inNetwork, type Namespaces } from '../namespaces/namespaces.ts';
+import { inNetwork } from '../namespaces/namespaces.ts';
 import type { Network } from '../namespaces/network.ts';
 import { readFirewallSets } from '../namespaces/set-elements.ts';
-import { canResetConnections, resetConnections } from './resets.ts';
+import { resetConnections } from './resets.ts';
 import {
   addProxied,
   forwardingTable,
   hubForwardingRules,
-  markingTrial,
-  nodeForwardingRules,
   removeAllProxied,
+  resetRules,
 } from './rules.ts';
 
-/** Resolves with `links` itself on a host that cannot mark or reset connections. */
+/** Resolves with `links` itself on a host that cannot reset connections. */
 export async function withForwarding(links: OpenLinks, network: Network): Promise<OpenLinks> {
   const { namespaces, addresses } = network;
-  const trials = await Promise.all([canResetConnections(namespaces), canMarkPackets(namespaces)]);
-  if (trials.includes(false)) return links;
-  const hosts = [clientsHost, ...namespaces.nodes.keys()];
-  await installRules(links.all, network, nodeForwardingRules(addresses, hosts));
+  const hubRules = rulesFor(links.all, network);
+  if (!(await canReset(network, hubRules))) return links;
   const change = batchedChanges((rules) => inNetwork(namespaces.hub, ['nft', '-f', '-'], rules));
+  await change(hubRules);
   const reset = batchedChanges((names) =>
-    resetConnections(namespaces, hosts, named(links.all, names.split('\n'))),
+    resetConnections(network, named(links.all, names.split('\n'))),
   );
   const resetLinks = (selected: readonly Link[]): Promise<number> =>
     reset(selected.map((link) => `${linkName(link)}\n`).join(''));
@@ -74,20 +72,12 @@ export async function withForwarding(links: OpenLinks, network: Network): Promis
   };
 }
 
-async function installRules(
-  links: readonly Link[],
-  { namespaces, addresses, addressPlan }: Network,
-  nodeRules: string,
-): Promise<void> {
-  const script = 'echo 1 >/proc/sys/net/ipv4/tcp_fwmark_accept && exec nft -f -';
+function rulesFor(links: readonly Link[], { addresses, addressPlan }: Network): string {
   const withPorts = links.map((link) => ({
     link,
     ports: addressPlan.proxyAddresses(link).map(({ upstream }) => upstream.port),
   }));
-  await Promise.all([
-    inNetwork(namespaces.hub, ['nft', '-f', '-'], hubForwardingRules(addresses, withPorts)),
-    ...namespaces.nodes.values().map((pid) => inNetwork(pid, ['sh', '-c', script], nodeRules)),
-  ]);
+  return hubForwardingRules(addresses, withPorts);
 }
 
 /** Returns a function that says whether the hub has ever forwarded a connection of a link. */
@@ -111,8 +101,10 @@ const bothWays = ({ from, to }: HostPair): string[] => [
 ];
 
 /** Some kernels let no user namespace change a packet's header. */
-const canMarkPackets = ({ hub }: Namespaces): Promise<boolean> =>
-  inNetwork(hub, ['nft', '--check', '-f', '-'], markingTrial).then(
+function canReset({ namespaces, addresses }: Network, rules: string): Promise<boolean> {
+  const trial = rules + resetRules([[addresses.clients, 1, addresses.hub, 1]]);
+  return inNetwork(namespaces.hub, ['nft', '--check', '-f', '-'], trial).then(
     () => true,
     () => false,
   );
+}

@@ -1,44 +1,37 @@
 /**
- * Resets forwarded connections at both ends, also idle ones. The receiver's kernel aborts its
- * socket, and sends the sender a reset.
+ * Resets forwarded connections at both ends, also idle ones, with packets as a router sends them.
+ * Closing a socket from outside, as `ss --kill` does, gives its owner ECONNABORTED. No network
+ * causes that error, so a correct program may treat it as fatal.
+ *
+ * A reset needs the exact sequence number, which only the ends know. So the hub sends each end a
+ * stray packet of the handshake, in the name of the other. The end replies with a challenge ACK
+ * (RFC 5961, section 4), and the firewall rejects that with a reset that fits.
  */
-import type { HostId, Link, NodeId } from '../../../core/model/ids.ts';
-import { inNetwork, type Namespaces } from '../namespaces/namespaces.ts';
-import { markOf } from './rules.ts';
+import type { Link } from '../../../core/model/ids.ts';
+import { inNetwork } from '../namespaces/namespaces.ts';
+import type { Network } from '../namespaces/network.ts';
+import { readFirewallSets } from '../namespaces/set-elements.ts';
+import { challengeAddress, type Connection, forwardingTable, resetRules } from './rules.ts';
 
-/** It prints the sockets that it has closed, and skips in silence what the kernel cannot close. */
-const closeSockets = ['ss', '--kill', '--tcp', '--numeric', '--no-header'];
+/** Sends one SYN to each port from 1 to its argument. The firewall rewrites them. */
+const challengeProgram = `
+for (let port = 1; port <= Number(process.argv[1]); port++)
+  require('node:net').connect(port, '${challengeAddress}').on('error', () => {});
+setImmediate(() => process.exit());`;
 
-/** Opens a socket, and lets `ss` close it. */
-const trialProgram = `
-const server = require('node:net').createServer().listen(0, '127.0.0.1', () => {
-  const [file, ...args] = process.argv.slice(1);
-  const filter = ['--listening', 'fwmark = 0 and sport = :' + server.address().port];
-  require('node:child_process').spawnSync(file, [...args, ...filter], { stdio: 'inherit' });
-  process.exit();
-});`;
-
-let trial: Promise<boolean> | undefined;
-
-/** It needs `ss`, and a kernel with CONFIG_INET_DIAG_DESTROY. One trial serves the process. */
-export const canResetConnections = ({ hub }: Namespaces): Promise<boolean> =>
-  (trial ??= inNetwork(hub, [process.execPath, '-e', trialProgram, '--', ...closeSockets]).then(
-    (closed) => closed !== '',
-    () => false,
-  ));
-
-/** Resolves with the number of connections that were reset. */
+/** Resolves with the number of connections that were reset. Calls must not overlap. */
 export async function resetConnections(
-  { nodes }: Namespaces,
-  hosts: readonly HostId[],
+  { namespaces: { hub }, addresses }: Network,
   links: readonly Link[],
 ): Promise<number> {
-  const resetAt = async ([receiver, inbound]: [NodeId, Link[]]): Promise<number> => {
-    const filter = inbound.map(({ from }) => `fwmark = ${markOf(hosts, from)}`).join(' or ');
-    const closed = await inNetwork(nodes.get(receiver)!, [...closeSockets, filter]);
-    return closed.split('\n').filter(Boolean).length;
-  };
-  const byReceiver = Map.groupBy(links, ({ to }) => to);
-  const counts = await Promise.all(Array.from(byReceiver, resetAt));
-  return counts.reduce((sum, count) => sum + count, 0);
+  if (links.length === 0) return 0;
+  const pairs = new Set(links.map(({ from, to }) => `${addresses.of(from)} ${addresses.of(to)}`));
+  const elementsOf = await readFirewallSets(hub, 'ip', forwardingTable);
+  const connections = elementsOf('open')
+    .map(({ key }) => key as Connection)
+    .filter(([sender, , receiver]) => pairs.has(`${sender} ${receiver}`));
+  if (connections.length === 0) return 0;
+  await inNetwork(hub, ['nft', '-f', '-'], resetRules(connections));
+  await inNetwork(hub, [process.execPath, '-e', challengeProgram, `${2 * connections.length}`]);
+  return connections.length;
 }
