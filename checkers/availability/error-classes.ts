@@ -5,6 +5,9 @@
  * it is a response of a working system. A code from dsp's error registry, such as `no-leader`,
  * means that the system could not serve the request. So does a connection's system error, which
  * many clients pass on unchanged.
+ *
+ * An exception that dsp cannot classify is no sign of life. One from `connect` is a `fail`, since
+ * nothing was sent, but "Connection is closed." says just that the node is dead.
  */
 import { refusedHalfway } from '../../src/core/model/action-marks.ts';
 import { isRegisteredError } from '../../src/core/model/error-registry.ts';
@@ -21,8 +24,12 @@ interface Outcome {
  */
 export const isRefusal = ({ type, error }: Outcome): boolean =>
   type === 'fail'
-    ? !isRegisteredError(error) && !connectionError.test(error ?? '')
+    ? !isRegisteredError(error) && !connectionError.test(error ?? '') && !isPlainException(error)
     : type === 'info' && error?.endsWith(refusedHalfway) === true;
+
+/** One that says that its node does not lead has come from that node. */
+const isPlainException = (error = ''): boolean =>
+  error.startsWith('unexpected: ') && !error.endsWith(fromFollower);
 
 /** Whether the system responded, with a success or a refusal. */
 export const isResponse = (outcome: Outcome): boolean =>
