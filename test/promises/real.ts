@@ -7,7 +7,7 @@ import { hasNetworks } from '../support/networks.ts';
 import { canServeDisks } from '../support/served-disk.ts';
 import { cellsOf, expectCellFilled, type CellVerdict } from './cells.ts';
 
-async function sweep({ option = {}, ...settings }: RunTestOptions): Promise<CellVerdict> {
+export async function sweep({ option = {}, ...settings }: RunTestOptions): Promise<CellVerdict> {
   const out = freshFolder();
   using _folder = { [Symbol.dispose]: () => rmSync(out, { recursive: true, force: true }) };
   const flags = Object.entries({ ...settings, out }).map(([name, value]) => {

@@ -9,7 +9,7 @@ const areas: Readonly<Record<string, readonly string[]>> = {
   drivers: [e2e('*drivers* *versions* *sdks* examples postgresql redis-sentinel stock-clients')],
   products: ['test/e2e/products.test.ts'],
   promises: ['test/{e2e/,}promise-*.test.ts'],
-  verdicts: ['test/{e2e/,}scoreboard*.test.ts'],
+  verdicts: ['test/{e2e/,}{scoreboard*,more-steps*}.test.ts'],
   explore: [
     'src/services/explore/**/*.test.ts',
     'src/services/traffic/**/*.test.ts',
@@ -58,6 +58,7 @@ const quick = [
   'src/explain/finding-types.long.test.ts',
   'src/report/make-report.long.test.ts',
   'src/runtimes/clocks/machine-code.long.test.ts',
+  'test/more-steps.long.test.ts',
   'test/posted-histories.long.test.ts',
   'test/promise-*.long.test.ts',
   'workloads/workloads.long.test.ts',

@@ -97,6 +97,16 @@ function expireOnSkew(skewMsMax: number): void {
   }, 100);
 }
 
+function panicAfterPause(): void {
+  let lastMs = performance.now();
+  setInterval(() => {
+    if (performance.now() - lastMs > 1500)
+      console.error('panic: the lease is negative [recovered]');
+    lastMs = performance.now();
+  }, 100);
+}
+
+if (traits.panicsAfterPause) panicAfterPause();
 if (traits.startsMax !== undefined) {
   const starts = openJournal<number>('starts');
   if (starts.records.length >= traits.startsMax) throw new Error('cannot read the data folder');

@@ -24,6 +24,8 @@ export interface Traits {
   /** A jump of the wall clock by more than this expires all data. */
   readonly skewMsMax?: number;
   readonly exitsOnSkew?: true;
+  /** A node that was paused logs a panic, and goes on. */
+  readonly panicsAfterPause?: true;
   /** A node refuses its files once it has started this often. */
   readonly startsMax?: number;
 
