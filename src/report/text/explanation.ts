@@ -83,6 +83,8 @@ export function explanationOf({
 const commandAdvice: Readonly<Record<string, string>> = {
   'no-progress':
     "look for refused writes in the nodes' logs; raise --recovery-bound-seconds if they need longer",
+  'command-undecided':
+    'let the command remove its fixtures when it starts, and report a wrong result by an assertion or --option sweep.command-assertion=PATTERN (more in docs/guides/command-load.md)',
   'check-undecided':
     'let checks wait until the nodes agree, and give the requests of all commands a timeout (more in docs/guides/command-load.md)',
 };

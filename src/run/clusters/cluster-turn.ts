@@ -8,6 +8,7 @@
  */
 import { fields } from '../../core/data/fields.ts';
 import type { Entry } from '../../core/history/entry.ts';
+import { commandLoadOf } from '../../core/model/command-load.ts';
 import type { Link } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import type { Handover } from '../../core/model/sweep-handover.ts';
@@ -22,7 +23,7 @@ export const startsUsersCluster = ({ promises, roles }: Plan): boolean =>
   promises !== undefined && !roles?.some(({ external }) => external);
 
 export const turnOf = (plan: Plan): ClusterTurn | undefined =>
-  replacesClusters(plan) || startsUsersCluster(plan)
+  replacesClusters(plan) || startsUsersCluster(plan) || commandLoadOf(plan) !== undefined
     ? new ClusterTurn(sweepSettingsOf(plan).continued)
     : undefined;
 

@@ -1,4 +1,5 @@
 /** Decides whether a sweep goes on after a cluster has been judged, and with which plan. */
+import { commandLoadOf } from '../../core/model/command-load.ts';
 import { keepsGoing } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
@@ -35,8 +36,12 @@ export function planAfter(chain: readonly JudgedCluster[]): Plan | undefined {
   return continuedPlan(last.plan, { ...handover, ...spent });
 }
 
-const isFruitless = ({ plan, verdict }: JudgedCluster): boolean =>
-  verdict.sweepFacts?.handover?.done.length === (sweepSettingsOf(plan).continued?.done.length ?? 0);
+function isFruitless({ plan, verdict }: JudgedCluster): boolean {
+  // The checks of a test template use up the cluster of a calm step that has passed.
+  if (commandLoadOf(plan) !== undefined && verdict.sweep?.[0]?.outcome === 'passed') return false;
+  const doneBefore = sweepSettingsOf(plan).continued?.done.length ?? 0;
+  return verdict.sweepFacts?.handover?.done.length === doneBefore;
+}
 
 /** Its set-up stands for that of the next cluster. A simulation must not depend on real time. */
 export function secondsOf({ plan, verdict }: JudgedCluster): number {

@@ -130,6 +130,7 @@ const typesWithSpan = new Set([
   'stall',
   'retry-storm',
   'command-keeps-failing',
+  'requests-refused',
   'unreadable-key',
   'unwritable-key',
   'failing-watch',

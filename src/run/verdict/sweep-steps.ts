@@ -198,8 +198,7 @@ function inconclusiveOutcome(
   // have passed with more time.
   const results = [...invariants, ...actionMarks(marks, 'once')];
   const reasons: (string | false)[] = [
-    findings.find(({ type }) => type === 'no-progress' || type === 'check-undecided')?.summary ??
-      false,
+    findings.find(({ undecided }) => undecided)?.summary ?? false,
     ended.recoverySeconds === undefined && 'recovery was not confirmed',
     ended.isInspected !== true && 'once or an invariant gave no result',
     hasWeakened(
@@ -213,6 +212,7 @@ function inconclusiveOutcome(
       'stall',
       'retry-storm',
       'command-keeps-failing',
+      'requests-refused',
       'unexpected-exit',
       ...damageTypes,
       ...breachTypes,

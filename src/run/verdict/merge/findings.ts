@@ -51,7 +51,8 @@ export function mergeFindings(
     finding.kind === 'note' &&
     (dropped.has(identityOf(finding)) ||
       unreachedIn(finding).length > 0 ||
-      uncutIn(finding).length > 0);
+      uncutIn(finding).length > 0 ||
+      isTestedElsewhere(finding, verdicts));
   const cut = new Set(verdicts.flatMap(({ sweepFacts }) => sweepFacts?.cutLinks ?? []));
   const swept = verdicts.filter(({ sweepFacts }) => sweepFacts !== undefined);
   const unreached = [...new Set(all.flatMap(unreachedIn))].filter((event) =>
@@ -74,6 +75,17 @@ const unreachedIn = ({ type, details }: Finding): readonly string[] =>
 
 const uncutIn = ({ type, details }: Finding): readonly string[] =>
   type === notTested ? namesIn(fields(details)['links']) : [];
+
+const untestedCommandIn = ({ type, details }: Finding): unknown =>
+  type === notTested ? fields(details)['command'] : undefined;
+
+/** Whether the note is about a command that has met a fault in another cluster. */
+function isTestedElsewhere(note: Finding, verdicts: readonly VerdictFile[]): boolean {
+  const command = untestedCommandIn(note);
+  const isUntestedIn = ({ findings }: VerdictFile): boolean =>
+    findings.some((each) => untestedCommandIn(each) === command);
+  return command !== undefined && !verdicts.every(isUntestedIn);
+}
 
 /** The faults that a cluster passed, if it then broke down before its final reads. */
 const stepsWithoutFinalReads = (run: VerdictFile): StepResult[] =>
