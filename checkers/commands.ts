@@ -5,7 +5,8 @@
 import { fields } from '../src/core/data/fields.ts';
 import { namesIn } from '../src/core/faults/fault-aim.ts';
 import { effectNotes, notTested } from '../src/core/findings/effect-notes.ts';
-import { combine, type Finding, invalid, unknown, valid } from '../src/core/findings/verdict.ts';
+import { gradeOf, verdictOf } from '../src/core/findings/grades.ts';
+import { combine, type Finding, unknown, valid } from '../src/core/findings/verdict.ts';
 import { marksIn } from '../src/core/history/entry-columns.ts';
 import { type Entry, phaseProcess } from '../src/core/history/entry.ts';
 import { eachOperation } from '../src/core/history/operation.ts';
@@ -14,8 +15,9 @@ import {
   commandProblem,
   type CommandProblem,
   commandsMeasured,
+  commandsUntested,
+  problemEvidence,
   sweepCommandAssertion,
-  violationKinds,
 } from '../src/core/model/command-load.ts';
 import { messageTitle } from '../src/core/text/log-message.ts';
 import { countOutcomes } from './availability/counts.ts';
@@ -34,9 +36,6 @@ export const commands: NamedChecker = {
     const problems = named(commandProblem).map(commandFinding);
     const settlement = settlementOf(marks);
     const { fail, info } = countOutcomes(eachOperation(history)).all;
-    const verdicts = problems.map(({ kind }) =>
-      kind === 'note' ? unknown('undecided') : invalid(kind),
-    );
     const first = problems.find(({ kind }) => kind !== 'note') ?? problems[0];
     const isClean = problems.length === 0 && settlement === undefined;
     const progress = measured
@@ -47,13 +46,14 @@ export const commands: NamedChecker = {
       verdict: combine([
         measured || settlement ? valid : unknown('vacuous'),
         settlement?.verdict ?? valid,
-        ...verdicts,
+        verdictOf(problems),
       ]),
       summary: first?.summary ?? settlement?.summary ?? progress,
       findings: [
         ...problems,
         ...(settlement?.findings ?? []),
         ...(measured && isClean ? limitsOf(fields(measured.value), fail + info) : []),
+        ...named(commandsUntested).flatMap(untestedCommands),
       ],
     };
   },
@@ -67,7 +67,7 @@ function commandFinding({ value, index, timeNs }: Entry): Finding {
   return {
     type: String(type),
     title: messageTitle(String(assertion?.message ?? command)),
-    kind: violationKinds[type!] ?? 'note',
+    ...gradeOf(problemEvidence[type!] ?? problemEvidence['command-undecided']),
     summary: String(summary),
     story: [...quoted, ...(log ? [`Its output is in the run's ${log}.`] : [])],
     entries: [index],
@@ -81,6 +81,12 @@ const note = (type: string, summary: string): Finding => ({
   summary,
   entries: [],
 });
+
+/** The merge of several clusters keeps a note only if each of them has it. */
+const untestedCommands = ({ value }: Entry): Finding[] =>
+  namesIn(fields(value)['commands']).map((command) =>
+    Object.assign(note(notTested, `${command}, which met no fault`), { details: { command } }),
+  );
 
 /** What a pass means, and what it does not. */
 function limitsOf(measured: Readonly<Record<string, unknown>>, failedRuns: number): Finding[] {

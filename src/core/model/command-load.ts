@@ -1,4 +1,5 @@
 /** The options and marks of a sweep whose load is the project's own commands (ADR 56). */
+import type { Evidence } from '../findings/grades.ts';
 import type { FailedNodeAssertion } from './assertions.ts';
 
 /** The name of its workload, and of the checker that judges it. */
@@ -27,15 +28,23 @@ export interface CommandsMeasured {
   readonly unusedNodes: readonly string[];
 }
 
+/** Ends a cluster's commands. Its `commands` have met no fault there, nor followed one. */
+export const commandsUntested = 'commands-untested';
+
 export const commandProblem = 'command-problem';
 
-/** The first three are violations. */
-export type CommandProblemType =
-  | 'command-assertion'
-  | 'check-failed'
-  | 'command-keeps-failing'
-  | 'no-progress'
-  | 'check-undecided';
+export const problemEvidence = {
+  'command-assertion': { harm: 'broken-invariant' },
+  'check-failed': { harm: 'wrong-result' },
+  'command-fails-at-times': { harm: 'wrong-result' },
+  'command-keeps-failing': { harm: 'stall' },
+  'requests-refused': { harm: 'stall' },
+  'command-undecided': { harm: 'wrong-result', isInDoubt: true },
+  'check-undecided': { harm: 'wrong-result', isInDoubt: true },
+  'no-progress': { harm: 'stall', isInDoubt: true },
+} as const satisfies Record<string, Evidence>;
+
+export type CommandProblemType = keyof typeof problemEvidence;
 
 export interface CommandProblem {
   readonly type: CommandProblemType;
@@ -48,9 +57,3 @@ export interface CommandProblem {
   readonly assertion?: FailedNodeAssertion;
   readonly fromNs: number;
 }
-
-export const violationKinds: Partial<Record<CommandProblemType, 'safety' | 'liveness'>> = {
-  'command-assertion': 'safety',
-  'check-failed': 'safety',
-  'command-keeps-failing': 'liveness',
-};

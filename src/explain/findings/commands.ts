@@ -11,9 +11,22 @@ export const commandFindings: FindingGroup = {
       'A command reported a false assertion through an SDK, or printed a line that matches `sweep.command-assertion`',
     'check-failed':
       'An `eventually_` or `finally_` command failed after healing, and kept failing for the recovery bound',
+    'command-fails-at-times':
+      'After healing, a command failed in some of its runs for the whole recovery bound, although the nodes served its requests and it never failed before',
     'command-keeps-failing': {
-      what: 'A command that passed without faults kept failing after healing',
+      what: 'A command that passed without faults kept failing after healing, and nothing that an interrupted run has left explains that',
       effect: 'liveness',
+    },
+    'requests-refused': {
+      what: 'Every node refused or ignored requests for the whole recovery bound, and the commands made no progress, whatever their exit status',
+      effect: 'liveness',
+      page: 'docs/guides/command-load.md#progress',
+    },
+    'command-undecided': {
+      what: 'A command failed after healing although the nodes served its requests. It has seen a loss or a wrong result, or met what an interrupted run has left, or is flaky',
+      effect: 'unknown',
+      next: 'Let the command remove its fixtures when it starts, and report a wrong result by an assertion or by `sweep.command-assertion`.',
+      page: 'docs/guides/command-load.md#failures-after-healing',
     },
     'no-progress': {
       what: 'The commands exited with 0 after healing, but a sign of their progress did not return; or a singleton driver did not outlast the fault',

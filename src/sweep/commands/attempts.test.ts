@@ -18,6 +18,10 @@ test('a pass at one node does not excuse the failures at another', () => {
   expect(attempts.nodesPassed(command, [n1, n2])).toBe(1);
 });
 
-test('a pass excuses the earlier and the later failures at its node', () => {
-  expect(after([n2, 'failed'], [n2], [n2, 'failed']).failing).toEqual([]);
+test('a pass ends the failures at its node, and those after it are relapses', () => {
+  const attempts = after([n2, 'failed'], [n2], [n2, 'failed again'], [n2]);
+  expect(attempts.failing).toEqual([]);
+  expect(attempts.relapses.map(({ failure }) => failure)).toEqual(['failed again']);
+  expect(attempts.runsAfterPass(command)).toBe(2);
+  expect(attempts.streakOf(command)).toBe(1);
 });

@@ -9,68 +9,49 @@ import { sweepCommandAssertion, sweepCommandProgress } from '../../core/model/co
 import { addressAt, roleAt } from '../../core/model/roles.ts';
 import { clientNodes } from '../../core/model/topology.ts';
 import { shortened } from '../../core/text/visible-text.ts';
+import type { Baseline } from './baseline.ts';
 import { Progress, type Round } from './progress.ts';
-import { type CommandResult, failedReportOf } from './runner.ts';
+import { type CommandResult, failedReportOf, hasFailedAssertion } from './runner.ts';
 import type { CommandSession } from './session.ts';
-import { isCheck, isLoad, type TestCommand } from './template.ts';
+import { isLoad, type TestCommand } from './template.ts';
+import type { Timeline, Timelines } from './timelines.ts';
 
-export interface Baseline {
-  readonly progress: Progress;
-  readonly longestRunSeconds: number;
-  /** From the start of a command to the first reply that it gets. */
-  readonly startSeconds: number;
-  readonly hasAssertions: boolean;
-  /** The singleton driver, if it needs a fresh cluster for each run. */
-  readonly singleton?: TestCommand;
+export interface Calm {
+  readonly baseline: Baseline;
+  /** The nodes refused a command that had passed. That is this error, unless they stay so. */
+  readonly refusal?: DspError;
 }
 
 export const roundSecondsMin = 1;
 const idleSeconds = 1.5;
 /** Nodes may accept connections some seconds before they accept writes. */
 const warmUpSeconds = 10;
-/** A third round keeps rare goals out of the signs, unless it costs more than this. */
-const quickRoundSeconds = 3;
+/**
+ * A third round keeps rare goals out of the signs, and further runs show that a command is not
+ * flaky. Both are left out if a round takes longer than `quickSeconds`.
+ */
+const wanted = { rounds: 3, roundsMax: 8, runs: 8, quickSeconds: 3 };
 
-/** Runs one `first_` command, as Antithesis does. */
-export async function runFirstCommand(session: CommandSession): Promise<void> {
-  const { controls, host, load } = session;
-  const firsts = host.settings.commands.filter(({ kind }) => kind === 'first');
-  const [first] = controls.random.shuffle(firsts);
-  if (first === undefined) return;
-  const attempt = async (): Promise<CommandResult[]> => [await load.runAlone(first)];
-  await requirePassed(session, await whileWarmingUp(session, attempt, (all) => !isWorthRetry(all)));
+/** Resolves with its last run. */
+export async function runFirstCommand(
+  session: CommandSession,
+  first: TestCommand,
+): Promise<CommandResult> {
+  const attempt = (): Promise<CommandResult> => session.load.runAlone(first);
+  return whileWarmingUp(session, attempt, (result) => !isWorthRetry([result]));
 }
 
-export async function measureCalm(session: CommandSession): Promise<Baseline> {
-  const { controls, host, load } = session;
-  const { commands, timeoutSeconds } = host.settings;
-  const round = (): Promise<Round> =>
-    session.measure(() => load.round(commands, roundSecondsMin, timeoutSeconds));
-  const singleton = commands.find(({ kind }) => kind === 'singleton_driver');
-  const once = (): Promise<Round> => session.measure(async () => [await load.runAlone(singleton!)]);
-
-  let startSeconds = 0;
-  const timed = async (): Promise<Round> => {
-    const { replies } = host.requests;
-    const seconds = controls.stopwatch();
-    let isOver = false;
-    const running = (singleton ? once() : round()).finally(() => (isOver = true));
-    const firstReply = controls
-      .lastUntil(() => isOver || host.requests.replies > replies, Infinity)
-      .then(() => (startSeconds = seconds()));
-    return (await Promise.all([running, firstReply]))[0];
-  };
-  const isFinal = (each: Round): boolean =>
-    each.results.some(hasFailed)
-      ? !isWorthRetry(each.results)
-      : singleton !== undefined || each.writes.hasDurableWrite || each.writes.refused.size === 0;
-  const rounds = [await whileWarmingUp(session, timed, isFinal)];
-  await requirePassed(session, rounds[0]!.results);
-  const checked = await runChecks(session);
-  await requirePassed(session, checked);
-
+/** It ends with the checks of the current timeline, and may move some to a later one. */
+export async function measureCalm(session: CommandSession, timelines: Timelines): Promise<Calm> {
+  const { controls } = session;
+  const timeline = timelines.current;
+  const { round, startSeconds } = await firstRound(session, timeline);
+  await requirePassed(session, round.results);
+  const rounds = [round];
   const idle = await session.measure(() => controls.wait(idleSeconds).then(() => []));
-  const baselineOf = (measured: readonly Round[]): Baseline => {
+  const baselineWith = (checked: readonly CommandResult[]): Baseline => {
+    // The first round may have met an election, or have created what the others use.
+    const measured = rounds.length > 2 ? rounds.slice(1) : rounds;
     const results = [...measured.flatMap((each) => each.results), ...checked];
     return {
       progress: requireProof(session, new Progress(measured, idle.diskWrites / idle.seconds)),
@@ -79,25 +60,86 @@ export async function measureCalm(session: CommandSession): Promise<Baseline> {
       hasAssertions: results.some(({ reports }) =>
         reports.some(({ kind, condition }) => kind === 'always' && condition !== undefined),
       ),
+      passes: passesIn(rounds),
     };
   };
-  do {
-    const next = await round();
-    const results = [...next.results, ...(await runChecks(session))];
-    if (singleton && results.some(hasFailed))
-      return { ...baselineOf(rounds.slice(0, 1)), singleton };
-    await requirePassed(session, results, 'when it ran again');
+  while (timeline.singleton === undefined && needsMore(rounds)) {
+    const next = await runRound(session, timeline);
+    const failed = next.results.find(hasFailed);
+    if (failed) {
+      const error = await failureError(session, failed, 'when it ran again');
+      if (failed.replies.outcome !== 'refused' || !isWorthRetry(next.results)) throw error;
+      return { baseline: baselineWith([]), refusal: error };
+    }
     rounds.push(next);
-  } while (rounds.length < 3 && rounds.at(-1)!.seconds < quickRoundSeconds);
-  // The first round may have met an election, or have created what the others use.
-  return baselineOf(rounds.length > 2 ? rounds.slice(1) : rounds);
+  }
+  return { baseline: baselineWith(await runChecks(session, timelines)) };
 }
 
-async function runChecks({ host, load }: CommandSession): Promise<CommandResult[]> {
-  const results: CommandResult[] = [];
-  for (const check of host.settings.commands.filter(isCheck))
-    results.push(await load.runAlone(check));
-  return results;
+function runRound(session: CommandSession, { repeated, singleton }: Timeline): Promise<Round> {
+  const { load, host } = session;
+  const { timeoutSeconds } = host.settings;
+  if (singleton === undefined)
+    return session.measure(() => load.round(repeated, roundSecondsMin, timeoutSeconds));
+  return session.measure(() =>
+    load.collect(() => {
+      load.start(singleton);
+      load.repeat(repeated);
+      return load.drainAfter(singleton, Infinity);
+    }),
+  );
+}
+
+async function firstRound(
+  session: CommandSession,
+  timeline: Timeline,
+): Promise<{ round: Round; startSeconds: number }> {
+  const { controls, host } = session;
+  let startSeconds = 0;
+  const timed = async (): Promise<Round> => {
+    const { replies } = host.requests;
+    const seconds = controls.stopwatch();
+    let isOver = false;
+    const running = runRound(session, timeline).finally(() => (isOver = true));
+    const firstReply = controls
+      .lastUntil(() => isOver || host.requests.replies > replies, Infinity)
+      .then(() => (startSeconds = seconds()));
+    return (await Promise.all([running, firstReply]))[0];
+  };
+  const isFinal = ({ results, writes }: Round): boolean =>
+    results.some(hasFailed)
+      ? !isWorthRetry(results)
+      : timeline.singleton !== undefined || writes.hasDurableWrite || writes.refused.size === 0;
+  const round = await whileWarmingUp(session, timed, isFinal);
+  return { round, startSeconds };
+}
+
+function needsMore(rounds: readonly Round[]): boolean {
+  if (rounds.length === 1) return true;
+  if (rounds.at(-1)!.seconds >= wanted.quickSeconds) return false;
+  const runs = Math.min(...passesIn(rounds).values());
+  return rounds.length < (runs < wanted.runs ? wanted.roundsMax : wanted.rounds);
+}
+
+function passesIn(rounds: readonly Round[]): Map<string, number> {
+  const results = rounds.flatMap((each) => each.results);
+  const byName = Map.groupBy(results, ({ command }) => command.name);
+  return new Map(Array.from(byName, ([name, { length }]) => [name, length]));
+}
+
+/** Checks share a cluster only if they pass one after the other here. */
+async function runChecks(session: CommandSession, timelines: Timelines): Promise<CommandResult[]> {
+  const passed: CommandResult[] = [];
+  for (const check of timelines.current.checks) {
+    const result = await session.load.runAlone(check);
+    if (passed.length > 0 && hasFailed(result)) {
+      timelines.splitBefore(check);
+      break;
+    }
+    await requirePassed(session, [result]);
+    passed.push(result);
+  }
+  return passed;
 }
 
 /** A command that has reached no node would fail again. */
@@ -119,8 +161,7 @@ const hasFailed = (result: CommandResult): boolean => problemOf(result) !== unde
 
 /** A later pass must not hide a failed assertion. */
 const isWorthRetry = (results: readonly CommandResult[]): boolean =>
-  results.some(hasFailed) &&
-  results.every((each) => failedReportOf(each) === undefined && each.violatingLine === undefined);
+  results.some(hasFailed) && !results.some(hasFailedAssertion);
 
 function problemOf(result: CommandResult): string | undefined {
   const report = failedReportOf(result);
@@ -130,18 +171,22 @@ function problemOf(result: CommandResult): string | undefined {
   return result.failure;
 }
 
-async function requirePassed(
+export async function requirePassed(
   session: CommandSession,
   results: readonly CommandResult[],
-  when = '',
 ): Promise<void> {
-  const { host } = session;
   const failed = results.find(hasFailed);
-  if (failed === undefined) {
-    const hasLoad = results.some(({ command }) => isLoad(command));
-    if (hasLoad && host.requests.sent === 0) throw await unreachedError(session, results[0]!);
-    return;
-  }
+  if (failed) throw await failureError(session, failed);
+  const hasLoad = results.some(({ command }) => isLoad(command));
+  if (hasLoad && session.host.requests.sent === 0) throw await unreachedError(session, results[0]!);
+}
+
+async function failureError(
+  session: CommandSession,
+  failed: CommandResult,
+  when = '',
+): Promise<DspError> {
+  const { host } = session;
   const { command, wasKilled, seconds, lines } = failed;
   const log = host.runner.keepOutput(failed, true);
   const hints = [
@@ -153,7 +198,7 @@ async function requirePassed(
     lines.length > 0 && `its output is in the run's ${log}, and ends with: ${lastWords(lines)}`,
   ];
   const problem = wasKilled ? `did not end within ${Math.round(seconds)} s` : problemOf(failed);
-  throw usageError(
+  return usageError(
     `without any fault, ${[command.name, problem, when].filter(Boolean).join(' ')}`,
     hints.filter(Boolean).join('; ') || undefined,
   );

@@ -11,9 +11,6 @@ import { isLoad, type TestCommand } from './template.ts';
 
 type Run = (command: TestCommand, stop: AbortSignal) => Promise<CommandResult>;
 
-/** A command that fails at once must not take the cores from the nodes. */
-const pauseAfterFailureMs = 100;
-
 export class CommandLoad {
   /** Called with the result of every run. */
   readonly listeners = new Set<(result: CommandResult) => void>();
@@ -63,6 +60,17 @@ export class CommandLoad {
   /** Starts the command once, beside those that repeat. */
   start(command: TestCommand): void {
     this.#requested.push(command);
+  }
+
+  /** Whether the command runs, or is about to. */
+  isRunning(command: TestCommand): boolean {
+    return [...this.#open.values(), ...this.#requested].includes(command);
+  }
+
+  /** Lets a command that `start` has started end, while the others go on, and then drains. */
+  async drainAfter(command: TestCommand, secondsMax: number): Promise<void> {
+    const hasEnded = await this.#controls.waitFor(() => !this.isRunning(command), secondsMax);
+    await this.drain(hasEnded ? secondsMax : 0);
   }
 
   /** Starts no further run, and kills those that have not ended in time. */
@@ -118,7 +126,6 @@ export class CommandLoad {
         const result = await this.#run(this.#open.get(thread)!, stop);
         const { failure, wasKilled } = result;
         this.hasKilled ||= wasKilled;
-        if (failure !== undefined) this.#dueMs = performance.now() + pauseAfterFailureMs;
         for (const listener of this.listeners) listener(result);
         return failure === undefined
           ? { type: 'ok', value: null }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { clientsHost, type NodeId } from '../../core/model/ids.ts';
 import { Tap } from '../../wire/taps/tap.ts';
 import { Progress, type Round } from './progress.ts';
+import { Replies } from './replies.ts';
 import { WriteTally } from './requests.ts';
 import type { CommandResult } from './runner.ts';
 
@@ -30,6 +31,7 @@ function tallyOf(...exchanges: [string, string, string][]): WriteTally {
 const round = (fields: Partial<Round>): Round => ({
   results: [],
   writes: new WriteTally(),
+  replies: new Replies(),
   diskWrites: 0,
   seconds: 1,
   ...fields,

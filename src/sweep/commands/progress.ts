@@ -2,7 +2,9 @@
  * Decides whether the commands make progress. Drivers exit with 0 on errors, so that needs signs
  * from elsewhere: every sign that each round without a fault has shown must recur after healing.
  */
+import type { NodeId } from '../../core/model/ids.ts';
 import { shortened } from '../../core/text/visible-text.ts';
+import type { Replies } from './replies.ts';
 import type { WriteTally } from './requests.ts';
 import type { CommandResult } from './runner.ts';
 
@@ -10,6 +12,7 @@ import type { CommandResult } from './runner.ts';
 export interface Round {
   readonly results: readonly CommandResult[];
   readonly writes: WriteTally;
+  readonly replies: Replies;
   /** Zero where dsp does not serve the disks. */
   readonly diskWrites: number;
   readonly seconds: number;
@@ -27,12 +30,15 @@ const disk = { idleFactor: 3, usualShareMin: 0.1 };
 export class Progress {
   /** As clauses. */
   readonly signs: readonly string[];
+  /** The nodes that refuse some requests even without a fault, as a replica does. */
+  readonly usualRefusers: ReadonlySet<NodeId>;
   readonly #idleWritesPerSecond: number;
   readonly #diskWritesMin: number;
   /** The kinds of writes that were accepted without a fault, and never refused. */
   readonly #reliableKinds: ReadonlySet<string>;
 
   constructor(calm: readonly Round[], idleWritesPerSecond: number) {
+    this.usualRefusers = new Set(calm.flatMap(({ replies }) => [...replies.refusals.keys()]));
     this.#idleWritesPerSecond = idleWritesPerSecond;
     this.#diskWritesMin = disk.usualShareMin * Math.min(...calm.map((each) => each.diskWrites));
     const ofRounds = calm.map((round) => this.signsIn(round));

@@ -4,7 +4,7 @@
  */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
-import { clientsHost, type NodeId } from '../../core/model/ids.ts';
+import type { NodeId } from '../../core/model/ids.ts';
 import type { Address, ClientRoute } from '../../core/seams/system.ts';
 import { formatOutside } from '../../core/model/outside.ts';
 import type { SandboxRoute } from '../../runtimes/test-sandbox/closed-sandbox.ts';
@@ -12,7 +12,9 @@ import type { WireResult } from '../../wire/protocols/common/reader.ts';
 import { isServiceCall } from '../../wire/protocols/registry.ts';
 import { isDurable } from '../../wire/taps/dropper.ts';
 import type { OpenExchange } from '../../wire/taps/policy.ts';
-import { Tap } from '../../wire/taps/tap.ts';
+import type { ActiveFaults } from './active-faults.ts';
+import { Connection } from './connection.ts';
+import { Replies } from './replies.ts';
 
 /** Random keys would otherwise add kinds without end. */
 const kindsMax = 5000;
@@ -49,9 +51,27 @@ export class CommandRequests implements Disposable {
   /** The connections and pieces of data that the commands have sent, and those of the nodes. */
   sent = 0;
   replies = 0;
+  trafficUnderFaults = 0;
   readonly usedNodes = new Set<NodeId>();
   readonly #resources = new DisposableStack();
   readonly #sockets = new Set<Socket>();
+  readonly #periods = new Set<Replies>();
+  readonly #faults: ActiveFaults;
+
+  constructor(faults: ActiveFaults) {
+    this.#faults = faults;
+    // An idle connection that breaks shows no refusal.
+    faults.listeners.add(({ type }) => {
+      if (type === 'invoke' && this.#sockets.size > 0) this.#noteFault();
+    });
+  }
+
+  /** Resolves with the result of `work`, and with what the nodes replied meanwhile. */
+  async during<Result>(work: () => Promise<Result>): Promise<[Result, Replies]> {
+    const period = new Replies();
+    this.#periods.add(period);
+    return [await work().finally(() => this.#periods.delete(period)), period];
+  }
 
   /** Resolves with the same addresses, which now lead through the proxies. */
   async follow(routes: readonly ClientRoute[]): Promise<SandboxRoute[]> {
@@ -84,24 +104,23 @@ export class CommandRequests implements Disposable {
   }
 
   #relay(node: NodeId, client: Socket, server: Socket): void {
-    const tap = new Tap({
-      link: { from: clientsHost, to: node },
-      connection: (this.sent += 1),
-      policies: [],
-      nowNs: () => 0,
-      reset: () => {},
-      ended: (request, result) => this.writes.note(node, request, result),
-    });
+    const connection = new Connection(node, (this.sent += 1), this.#periods, (request, result) =>
+      this.writes.note(node, request, result),
+    );
     this.usedNodes.add(node);
+    this.#noteTraffic();
     client.on('data', (bytes: Buffer) => {
       this.sent += 1;
-      tap.deliver(tap.fromSender(bytes));
+      this.#noteTraffic();
+      connection.fromClient(bytes);
     });
     server.on('data', (bytes: Buffer) => {
       this.replies += 1;
-      tap.fromReceiver(bytes);
+      this.#noteTraffic();
+      connection.fromServer(bytes);
     });
-    server.on('close', () => tap.close());
+    for (const event of ['end', 'error']) client.on(event, () => connection.clientEnded());
+    for (const event of ['end', 'close']) server.on(event, () => connection.serverEnded());
     for (const [socket, other] of [
       [client, server],
       [server, client],
@@ -111,6 +130,15 @@ export class CommandRequests implements Disposable {
       socket.on('error', () => reset(other));
       socket.on('close', () => this.#sockets.delete(socket));
     }
+  }
+
+  #noteTraffic(): void {
+    if (this.#faults.isActive) this.trafficUnderFaults += 1;
+    if (this.#faults.mayAffectReplies) this.#noteFault();
+  }
+
+  #noteFault(): void {
+    for (const period of this.#periods) period.hasMetFault = true;
   }
 }
 

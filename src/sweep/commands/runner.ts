@@ -15,6 +15,7 @@ import { readLine } from '../../runtimes/assertions/read-line.ts';
 import { signalNode } from '../../runtimes/supervisor/group.ts';
 import type { ClosedSandbox } from '../../runtimes/test-sandbox/closed-sandbox.ts';
 import { runFiles } from '../../store/run-folder.ts';
+import type { Replies } from './replies.ts';
 import type { CommandSettings } from './settings.ts';
 import type { TestCommand } from './template.ts';
 
@@ -34,6 +35,8 @@ export interface CommandResult {
   readonly reports: readonly AssertionReport[];
   /** A line of its assertions could not be read, and may have been a violation. */
   readonly hasDamagedReport: boolean;
+  /** What the nodes replied while it ran. */
+  readonly replies: Replies;
 }
 
 export interface CommandTarget {
@@ -65,7 +68,7 @@ export class CommandRunner {
     command: TestCommand,
     { node, variables }: CommandTarget,
     stop: AbortSignal,
-  ): Promise<CommandResult> {
+  ): Promise<Omit<CommandResult, 'replies'>> {
     const { progress, assertion, timeoutSeconds } = this.#settings;
     const began = performance.now();
     const lines: string[] = [];
@@ -177,3 +180,6 @@ export class CommandRunner {
 /** The first assertion of the run that was false, or that was reached and must not be. */
 export const failedReportOf = ({ reports }: CommandResult): AssertionReport | undefined =>
   reports.find(isViolation);
+
+export const hasFailedAssertion = (result: CommandResult): boolean =>
+  failedReportOf(result) !== undefined || result.violatingLine !== undefined;

@@ -1,5 +1,6 @@
 /** The commands of one cluster: their sandbox, their load, and what is measured while they run. */
 import { join } from 'node:path';
+import { setTimeout as wait } from 'node:timers/promises';
 import { usageError } from '../../core/errors.ts';
 import type { BlockedTarget } from '../../core/model/blocked-calls.ts';
 import type { NodeId } from '../../core/model/ids.ts';
@@ -11,8 +12,11 @@ import type { ActiveRun } from '../../run/phases/active-run.ts';
 import { openClosedSandbox } from '../../runtimes/test-sandbox/closed-sandbox.ts';
 import { runFiles } from '../../store/run-folder.ts';
 import type { StepControls } from '../controls.ts';
+import { ActiveFaults } from './active-faults.ts';
+import { lateReplyMs } from './connection.ts';
 import { CommandLoad } from './load.ts';
 import type { Round } from './progress.ts';
+import { QuietPeriods } from './quiet-periods.ts';
 import { CommandRequests, WriteTally } from './requests.ts';
 import { type CommandResult, CommandRunner, type CommandTarget } from './runner.ts';
 import { type CommandSettings, commandSettingsOf } from './settings.ts';
@@ -23,6 +27,8 @@ export interface CommandHost extends AsyncDisposable {
   readonly settings: CommandSettings;
   readonly requests: CommandRequests;
   readonly runner: CommandRunner;
+  readonly faults: ActiveFaults;
+  readonly quiet: QuietPeriods;
   blocked(): Promise<readonly BlockedTarget[]>;
 }
 
@@ -30,7 +36,9 @@ export async function openCommandHost(run: ActiveRun): Promise<CommandHost> {
   const { plan, resolved, cluster, runFolder } = run;
   const settings = commandSettingsOf(plan, resolved);
   await using starting = new AsyncDisposableStack();
-  const requests = starting.use(new CommandRequests());
+  const faults = new ActiveFaults(cluster.topology.nodes.length);
+  run.listeners.add((entry) => faults.note(entry));
+  const requests = starting.use(new CommandRequests(faults));
   const sandbox = starting.use(
     await openClosedSandbox({
       folder: join(runFolder, runFiles.commands),
@@ -40,11 +48,14 @@ export async function openCommandHost(run: ActiveRun): Promise<CommandHost> {
       warn: (line) => run.warn?.(line),
     }),
   );
+  const quiet = starting.use(new QuietPeriods(sandbox.supervisor.temporaryFolder));
   const started = starting.move();
   return {
     settings,
     requests,
     runner: new CommandRunner(sandbox, settings, runFolder),
+    faults,
+    quiet,
     blocked: () => sandbox.blocked(),
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };
@@ -57,6 +68,8 @@ export class CommandSession {
   readonly load: CommandLoad;
   /** Those that serve clients. Each command is directed at them in turn. */
   readonly nodes: readonly NodeId[];
+  /** The names of the commands that have run during a fault. */
+  readonly underFaults = new Set<string>();
   readonly #starts = new Map<TestCommand, number>();
 
   constructor(run: ActiveRun, controls: StepControls, host: CommandHost) {
@@ -69,7 +82,7 @@ export class CommandSession {
     // A wrong `commandEnvironment` throws now, and not as the failure of an operation.
     for (const node of this.nodes) this.#targetAt(node);
     this.load = new CommandLoad(controls, host.settings, (command, stop) =>
-      host.runner.run(command, this.#nextTarget(command), stop),
+      this.#run(command, stop),
     );
     run.clients.open = async (_process, thread) => this.load.clientOf(thread);
   }
@@ -79,10 +92,23 @@ export class CommandSession {
     const writes = (this.host.requests.writes = new WriteTally());
     const seconds = this.controls.stopwatch();
     const before = await this.#diskWrites();
-    const results = await work();
+    const [results, replies] = await this.host.requests.during(work);
     const diskWrites = (await this.#diskWrites()) - before;
     this.host.requests.writes = new WriteTally();
-    return { results, writes, diskWrites, seconds: seconds() };
+    return { results, writes, replies, diskWrites, seconds: seconds() };
+  }
+
+  async #run(command: TestCommand, stop: AbortSignal): Promise<CommandResult> {
+    const { runner, requests, faults } = this.host;
+    const { count, isActive } = faults;
+    const [result, replies] = await requests.during(async () => {
+      const ended = await runner.run(command, this.#nextTarget(command), stop);
+      // The end of a connection reaches dsp after that of its process.
+      if (ended.failure !== undefined) await wait(2 * lateReplyMs);
+      return ended;
+    });
+    if (isActive || faults.count > count) this.underFaults.add(command.name);
+    return Object.assign(result, { replies });
   }
 
   async #diskWrites(): Promise<number> {
@@ -109,6 +135,7 @@ export class CommandSession {
       DSP_HOST: address.host,
       DSP_PORT: String(address.port),
       DSP_ADDRESSES: Object.values(nodes).map(formatOutside).join(),
+      ANTITHESIS_STOP_FAULTS: this.host.quiet.program,
       ...system.commandEnvironment?.(address, { nodes, options: plan.options }),
     };
     return { node, variables };

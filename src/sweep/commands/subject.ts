@@ -6,7 +6,11 @@ import { counted } from '../../../checkers/claims/shown.ts';
 import { present } from '../../core/data/present.ts';
 import { nothing } from '../../core/generator/step.ts';
 import { isClient, type Entry } from '../../core/history/entry.ts';
-import { commandsMeasured, type CommandsMeasured } from '../../core/model/command-load.ts';
+import {
+  commandsMeasured,
+  type CommandsMeasured,
+  commandsUntested,
+} from '../../core/model/command-load.ts';
 import type { Link } from '../../core/model/ids.ts';
 import { clientNodes } from '../../core/model/topology.ts';
 import type { ActiveRun } from '../../run/phases/active-run.ts';
@@ -19,21 +23,27 @@ import type { StepHost } from '../host.ts';
 import { LeaderSurvey } from '../leaders.ts';
 import { performStep } from '../perform.ts';
 import { SweepState } from '../state.ts';
-import type { Step } from '../step.ts';
+import type { SelectedSteps, Step } from '../step.ts';
 import type { Inspection, Subject, Survey } from '../subject.ts';
 import type { TimedFault } from '../timed-fault.ts';
 import type { StepRecovery } from '../timings.ts';
-import { CommandJudge } from './after-step.ts';
-import { type Baseline, measureCalm, runFirstCommand } from './calm.ts';
+import type { Baseline } from './baseline.ts';
+import { measureCalm, requirePassed, runFirstCommand } from './calm.ts';
 import { commandCatalogue } from './catalogue.ts';
+import { runChecks } from './checks.ts';
+import { endQuietPeriods, isBriefFault, startBeforeFault, startWithFault } from './load-start.ts';
+import { CommandProblems } from './problems.ts';
+import { type Judging, Recovery } from './recovery.ts';
 import { type CommandHost, CommandSession } from './session.ts';
+import { SingletonRun } from './singleton.ts';
 import { isCheck } from './template.ts';
+import { isSingleUse, Timelines } from './timelines.ts';
 
 /** A fault outlasts what its script waits for by this much, so that a new run can meet it. */
 const holdSeconds = { min: 1.5, max: 30 };
 
-/** By a run's `memoryKey`: that of a singleton, which a fresh cluster must not spend on its own. */
-const baselines = new WeakMap<object, Baseline>();
+/** By a run's `memoryKey`. */
+const sweeps = new WeakMap<object, Timelines>();
 
 export class CommandSubject implements Subject, StepHost {
   readonly catalogue = commandCatalogue;
@@ -41,9 +51,12 @@ export class CommandSubject implements Subject, StepHost {
   readonly state: SweepState;
   readonly #run: ActiveRun;
   readonly #session: CommandSession;
-  /** Both are absent if a node has crashed in the calm step. */
-  #baseline: Baseline | undefined;
-  #judge: CommandJudge | undefined;
+  readonly #problems: CommandProblems;
+  readonly #timelines: Timelines;
+  /** Absent if the cluster has broken down in the calm step. */
+  #judging: Judging | undefined;
+  #recovery: Recovery | undefined;
+  #singleton: SingletonRun | undefined;
   #step: Step | undefined;
 
   constructor(run: ActiveRun, host: CommandHost, signal: AbortSignal) {
@@ -51,20 +64,24 @@ export class CommandSubject implements Subject, StepHost {
     this.controls = new StepControls(withoutClients(run, signal), nothing, this);
     this.state = new SweepState(run, signal);
     this.#session = new CommandSession(run, this.controls, host);
+    this.#problems = new CommandProblems(this.#session, this.state);
+    this.#timelines = sweeps.getOrInsertComputed(run.memoryKey ?? {}, () => {
+      const { commands } = host.settings;
+      const [first] = this.controls.random.shuffle(commands.filter(({ kind }) => kind === 'first'));
+      return new Timelines(commands, first);
+    });
   }
 
   mustStop(): boolean {
     return this.state.mustStop();
   }
 
-  async checkpoint(upTo: 'recovery' | 'audit'): Promise<boolean> {
-    if (this.#baseline!.singleton) return !this.mustStop();
-    this.state.isUsable &&= (await this.#judge!.untilRecovered()) !== undefined;
-    if (this.state.isUsable && upTo === 'audit')
-      this.state.isUsable = await this.#judge!.runChecks();
+  /** No driver may follow a check, so an audit has to wait for the end of the step. */
+  async checkpoint(): Promise<boolean> {
+    if (this.#singleton) return !this.mustStop();
+    this.state.isUsable &&= (await this.#recovery!.untilRecovered()) !== undefined;
     if (!this.state.isUsable || this.mustStop()) return false;
-    await this.#startLoad();
-    return true;
+    return this.#startLoad();
   }
 
   runStep(): Promise<void> {
@@ -82,34 +99,27 @@ export class CommandSubject implements Subject, StepHost {
   }
 
   beforeHealing(family: string): Promise<void> | undefined {
-    const { environment } = this.controls;
-    const isBrief = family === 'restart' || environment.isOneShot(family);
-    if (isBrief || this.#step?.kind === 'storm') return undefined;
-    const seconds = Math.min(2 * this.#baseline!.startSeconds, holdSeconds.max);
+    if (isBriefFault(this.#session, family) || this.#step?.kind === 'storm') return undefined;
+    const seconds = Math.min(2 * this.#judging!.baseline.startSeconds, holdSeconds.max);
     return this.controls.lastUntil(() => this.mustStop(), Math.max(holdSeconds.min, seconds));
   }
 
   async calm(): Promise<void> {
-    const { memoryKey = {}, interpreter, cluster } = this.#run;
-    const { settings, requests } = this.#session.host;
-    const known = baselines.get(memoryKey);
+    const isMeasured = this.#timelines.baseline !== undefined;
+    this.#problems.beginStep();
     try {
-      await runFirstCommand(this.#session);
-      this.#baseline = known ?? (await measureCalm(this.#session));
+      if (!(await this.#runFirst())) return;
+      await (isMeasured ? this.#warmUp() : this.#measure());
     } catch (error) {
+      this.#judging = undefined;
       // The crash is the finding, and the command's failure only its symptom.
       if (this.state.has('crash')) return;
       throw error;
     }
-    const { progress, singleton, hasAssertions } = this.#baseline;
-    this.#judge = new CommandJudge(this.#session, this.state, this.#baseline);
-    if (singleton && !known) {
-      this.#run.warn?.(`${singleton.name} cannot run twice, so each step gets a fresh cluster`);
-      baselines.set(memoryKey, this.#baseline);
-      this.state.isSpent = true;
-    }
-    const nodes = known ? [] : clientNodes(cluster.topology);
-    interpreter.note(commandsMeasured, {
+    const { progress, hasAssertions } = this.#judging!.baseline;
+    const { settings, requests } = this.#session.host;
+    const nodes = isMeasured ? [] : clientNodes(this.#run.cluster.topology);
+    this.#run.interpreter.note(commandsMeasured, {
       signs: progress.signs,
       checks: settings.commands.filter(isCheck).map(({ name }) => name),
       hasAssertions: hasAssertions || settings.assertion !== undefined,
@@ -133,35 +143,48 @@ export class CommandSubject implements Subject, StepHost {
 
   beginStep(step: Step): void {
     this.#step = step;
-    this.#judge!.beginStep();
+    this.#timelines.noteStep(step);
+    this.#problems.beginStep();
   }
 
   async provoke(step: Step): Promise<void> {
     const { controls } = this;
     const { load, host } = this.#session;
     await controls.rest();
-    if (!(await this.#startLoad())) return controls.miss('no node responded to the commands');
+    if (!(await this.#startLoad())) return;
+    const { trafficUnderFaults } = host.requests;
     const results = await load.collect(async () => {
       await performStep(controls, step);
       await new ScriptFaults(controls).heal();
     });
+    if (host.quiet.isAwaited && host.requests.trafficUnderFaults === trafficUnderFaults) {
+      this.#timelines.startsLate = this.#singleton === undefined;
+      return controls.miss('the commands waited for a quiet period, and sent no request');
+    }
     const failed = results.filter(({ failure }) => failure !== undefined).length;
     const runs = `the commands ran ${counted(results.length, 'time')}, of which ${failed} failed`;
     controls.observe(`${[...host.requests.usedNodes].toSorted().join(', ')} had clients; ${runs}`);
   }
 
   async recover(step: Step | undefined): Promise<StepRecovery | undefined> {
-    if (step) return this.#judge!.untilRecovered();
-    return this.#baseline && { seconds: 0, nodes: [] };
-  }
-
-  async beforeRetry(): Promise<void> {
-    this.state.isUsable = await this.#judge!.runChecks();
+    if (step === undefined) return this.#judging && { seconds: 0, nodes: [] };
+    return this.#singleton?.finish(this.#recovery!) ?? this.#recovery!.untilRecovered();
   }
 
   async audit(step: Step | undefined): Promise<Inspection> {
     if (step === undefined || !this.state.isUsable) return { isInspected: true };
-    return { isInspected: await this.#judge!.runChecks() };
+    this.state.isSpent ||= isSingleUse(this.#judging!.timeline);
+    const isInspected = await runChecks(this.#judging!, this.#singleton?.result);
+    await this.#singleton?.confirmRecovery();
+    return { isInspected };
+  }
+
+  /** When the steps are over, they begin again with the next timeline. */
+  async furtherSteps(left: readonly Step[]): Promise<SelectedSteps> {
+    const goesOn = this.state.mayContinue() || this.state.needsFreshCluster();
+    const steps = left.length === 0 && goesOn ? this.#timelines.advance() : [];
+    this.state.isSpent ||= steps.length > 0;
+    return { steps, notTried: [] };
   }
 
   async handOver(): Promise<readonly Link[] | undefined> {
@@ -170,8 +193,67 @@ export class CommandSubject implements Subject, StepHost {
   }
 
   async finish(): Promise<void> {
-    await this.#session.load.drain(0);
+    const { load, host, underFaults } = this.#session;
+    await load.drain(0);
+    const commands = host.settings.commands
+      .map(({ name }) => name)
+      .filter((name) => !underFaults.has(name) && name !== this.#timelines.first?.name);
+    if (commands.length > 0) this.#run.interpreter.note(commandsUntested, { commands });
     if (followsTraffic(this.#run)) await noteUsedLinks(this.#run);
+  }
+
+  /** Resolves with whether the cluster is ready for the drivers. */
+  async #runFirst(): Promise<boolean> {
+    const { first } = this.#timelines;
+    if (first === undefined) return true;
+    const result = await runFirstCommand(this.#session, first);
+    // It has passed on an earlier cluster, so the set-up is right.
+    const isProven = this.#run.resolved.sweep!.continued !== undefined;
+    if (isProven && result.failure !== undefined && !this.state.has('crash')) {
+      const type = result.replies.outcome === 'refused' ? 'no-progress' : 'command-undecided';
+      this.#problems.report(type, result, `${result.failure} on a fresh cluster`);
+      return false;
+    }
+    await requirePassed(this.#session, [result]);
+    return true;
+  }
+
+  async #measure(): Promise<void> {
+    const timelines = this.#timelines;
+    const { baseline, refusal } = await measureCalm(this.#session, timelines);
+    const judging = this.#beginJudging(baseline);
+    if (refusal) {
+      if (await new Recovery(judging).untilRecovered()) throw refusal;
+      this.state.isUsable = false;
+      return;
+    }
+    timelines.baseline = baseline;
+    if (!isSingleUse(judging.timeline)) return;
+    this.state.isSpent = true;
+    const { singleton, checks } = judging.timeline;
+    const why = singleton
+      ? `${singleton.name} cannot run twice`
+      : `no driver may follow ${checks[0]!.name}`;
+    this.#run.warn?.(`${why}, so each step gets a fresh cluster`);
+  }
+
+  /** A step needs a cluster that serves, and data that it could lose. */
+  async #warmUp(): Promise<void> {
+    const judging = this.#beginJudging(this.#timelines.baseline!);
+    if (judging.timeline.singleton) return;
+    this.state.isUsable = (await new Recovery(judging).untilRecovered()) !== undefined;
+  }
+
+  #beginJudging(baseline: Baseline): Judging {
+    this.#problems.watchAssertions();
+    this.#judging = {
+      session: this.#session,
+      state: this.state,
+      problems: this.#problems,
+      timeline: this.#timelines.current,
+      baseline,
+    };
+    return this.#judging;
   }
 
   async #usedLinks(): Promise<readonly Link[] | undefined> {
@@ -179,24 +261,20 @@ export class CommandSubject implements Subject, StepHost {
     return usedLinksOf(this.#run.cluster, this.state.turn?.earlier.used);
   }
 
-  /** Resolves at a drawn moment in the first half of a run, with whether any node has responded. */
+  /** Resolves with whether faults may begin. */
   async #startLoad(): Promise<boolean> {
-    const { controls } = this;
-    const { load, host } = this.#session;
-    const { startSeconds, longestRunSeconds, singleton } = this.#baseline!;
-    const { commands } = host.settings;
-    const { replies } = host.requests;
-    host.requests.usedNodes.clear();
-    load.repeat(singleton ? commands.filter(({ kind }) => kind === 'anytime') : commands);
+    const judging = this.#judging!;
+    const { singleton } = judging.timeline;
+    await endQuietPeriods(judging);
+    this.#session.host.requests.usedNodes.clear();
+    this.#recovery = new Recovery(judging);
     if (singleton) {
-      load.start(singleton);
+      this.#singleton = new SingletonRun(judging, singleton);
       this.state.isSpent = true;
     }
-    const secondsMax = 3 * startSeconds + controls.timings.recoverySecondsMax();
-    if (!(await controls.waitFor(() => host.requests.replies > replies, secondsMax))) return false;
-    const share = 0.1 + 0.3 * controls.random.fraction();
-    await controls.wait(share * Math.max(0, longestRunSeconds - startSeconds));
-    return true;
+    if (this.#timelines.startsLate) startWithFault(judging);
+    else if (!(await startBeforeFault(judging))) return false;
+    return !this.mustStop();
   }
 }
 
