@@ -49,8 +49,11 @@ describe.runIf(hasNetworks)('a command as the load', () => {
 
   test('a store that refuses all writes does not pass, although the driver does', async () => {
     const { exitCode, all } = await sweep('--option bug=read-only', 'template');
-    expect(exitCode, all).toBe(2);
-    expect(all.match(/every POST was refused/g)).toHaveLength(1);
+    expect(exitCode, all).toBe(1);
+    expect(verdict().findings[0]).toMatchObject({
+      type: 'requests-refused',
+      summary: expect.stringContaining('every POST was refused'),
+    });
   });
 
   test('a check blames its step, and a replay needs the command again', full, async () => {
@@ -101,6 +104,25 @@ describe.runIf(hasNetworks)('a command as the load', () => {
     const { exitCode, all } = await sweep(`--only kill:all,restart:all ${bug}`, 'once');
     expect(exitCode, all).toBe(status);
     expect(all).toContain('cannot run twice');
+  });
+
+  test('with --keep-going, a stuck cluster is replaced', full, async () => {
+    const flags = '--only kill:all,pause:all --keep-going --option bug=read-only';
+    const { exitCode, all } = await sweep(flags, 'node', 'add.ts');
+    expect(exitCode, all).toBe(1);
+    expect(verdict().sweep!.slice(1, 3)).toMatchObject([
+      { id: 'kill:all', outcome: 'violation' },
+      { id: 'pause:all', outcome: 'passed', cluster: 2 },
+    ]);
+  });
+
+  test.for([
+    ['kill:all', []],
+    ['calm', ['parallel_driver_read_back.sh', 'singleton_driver_fill.sh']],
+  ] as const)('after %s, the commands without a fault are %j', full, async ([step, names]) => {
+    const { all } = await sweep(`--only ${step}`, 'mixed');
+    const listed = Array.from(all.matchAll(/(\S+), which met no fault/g), ([, name]) => name);
+    expect(listed, all).toEqual(names);
   });
 
   test('a singleton that the fault ends does not pass', full, async () => {

@@ -5,7 +5,7 @@ const store = defineSystem({
   options: {
     bug: {
       description: 'the planted bug [none]',
-      values: ['forgets', 'read-only', 'serves-while-loading'],
+      values: ['forgets', 'read-only', 'short-lists', 'serves-while-loading'],
     },
   },
   command: ['node', 'server.ts'],

@@ -1,0 +1,2 @@
+#!/bin/sh
+exec node read-in-quiet.ts
