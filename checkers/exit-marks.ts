@@ -1,5 +1,6 @@
 /** The marks that a run writes when a node exits by itself, and when it is ready again. */
 import { fields } from '../src/core/data/fields.ts';
+import { unknownCause } from '../src/core/findings/finding-cause.ts';
 import type { Entry } from '../src/core/history/entry.ts';
 import type { ProcessExit } from '../src/core/text/exit-crash.ts';
 import { messageTitle } from '../src/core/text/log-message.ts';
@@ -42,5 +43,5 @@ export function describeExit(mark: Entry): Record<'node' | 'title' | 'cause', st
   // Keep the semicolon. Users list accepted findings in `--known` files, and older ones match the
   // summary up to it.
   const logged = error === '' ? '' : `; it logged: ${shortened(error, shownLengthMax)}`;
-  return { node, title: `${how}: ${messageTitle(error) || 'cause unknown'}`, cause: how + logged };
+  return { node, title: `${how}: ${messageTitle(error) || unknownCause}`, cause: how + logged };
 }

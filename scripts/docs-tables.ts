@@ -29,6 +29,7 @@ import {
   unknownReasonsTable,
   rulesTable,
   verdictsTable,
+  warningsTable,
 } from './tables/explained.ts';
 import { aimFieldsTable, faultFieldsTable } from './tables/fault-fields.ts';
 import { nemesesTable, nemesisLimitsTable, partitionShapesTable } from './tables/nemeses.ts';
@@ -98,6 +99,7 @@ const tables: Readonly<Record<string, (entries: Entries, selected?: string) => r
   unknownReasons: unknownReasonsTable,
   rules: rulesTable,
   verdicts: verdictsTable,
+  warnings: warningsTable,
   calls: callsTable,
   applicationDefects: () => defectsTable(readApplications()),
   applicationPasses: () => passesTable(readApplications()),

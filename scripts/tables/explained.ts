@@ -64,6 +64,13 @@ export const findingsTable = (name?: string): readonly Row[] => [
   ...descriptionsIn(tableNamed(findingGroups, name)).map(([type, { what }]) => [code(type), what]),
 ];
 
+export const warningsTable = (): readonly Row[] => [
+  ['finding', 'why it is only a warning'],
+  ...Object.values(findingGroups)
+    .flatMap(descriptionsIn)
+    .flatMap(([type, { whyWarning }]) => (whyWarning ? [[code(type), whyWarning]] : [])),
+];
+
 /** The checkers whose page is the section with this anchor. */
 export const checkersTable = (anchor?: string): readonly Row[] =>
   withoutEmptyColumns([

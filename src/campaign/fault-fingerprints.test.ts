@@ -58,3 +58,11 @@ test.for<[string, boolean]>([
 ])('the gate offers to replace %s with a loss after a power loss: %s', ([line, expected]) => {
   expect(mayStandFor(line, lossWith({ faults: ['power-loss'] }))).toBe(expected);
 });
+
+test('an exit that logged no error is told apart by its fault', () => {
+  const lineOf = (title: string): string =>
+    kindOfFinding('exits', { type: 'unexpected-exit', title, summary: '', faults: ['kill'] })
+      .fingerprint;
+  expect(lineOf('SIGSEGV: cause unknown')).toMatch(/\[after kill\]$/);
+  expect(lineOf('exit code 1: no entry _')).toMatch(/no entry _$/);
+});

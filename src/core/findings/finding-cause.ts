@@ -25,4 +25,8 @@ export function causeOf(finding: CausedFinding, isAfterCrash: boolean): string |
   return afterFault(family);
 }
 
-const namesFailedCondition = ({ type }: CausedFinding): boolean => type === 'log-pattern';
+/** Ends the title of an exit that logged no error. */
+export const unknownCause = 'cause unknown';
+
+const namesFailedCondition = ({ type, title = unknownCause }: CausedFinding): boolean =>
+  ['log-pattern', 'unexpected-exit'].includes(type) && !title.endsWith(unknownCause);

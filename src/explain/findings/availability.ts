@@ -241,6 +241,7 @@ export const gapFindings: FindingGroup = {
     'demo-tested': {
       what: "The run tested one of dsp's demo systems, and not yours",
       effect: 'warning',
+      whyWarning: 'The demos are there to be tested, for example in the tutorial.',
       next: 'Name your system with `--system`.',
       page: 'docs/reference/systems.md',
     },

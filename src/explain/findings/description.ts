@@ -4,9 +4,9 @@
 export const effects = {
   safety: 'A violation: the run is `invalid (safety)`.',
   liveness: 'A violation: the run is `invalid (liveness)`.',
-  graded: 'A violation, or a warning if dsp is not sure that the system is wrong.',
+  graded: 'A violation. The run is `unknown` instead if dsp is not sure that the system is wrong.',
   isolation: 'The run is `invalid (safety)`, unless the isolation level allows this anomaly.',
-  warning: 'A warning: probably a bug, but the run stays valid, unless `--fail-on` has `warning`.',
+  warning: 'A warning: the run stays valid, unless `--fail-on` has `warning`.',
   note: 'A note. It does not change the verdict.',
   unknown: 'Without a violation the run is `unknown`, because a part of it could not be judged.',
 };

@@ -55,12 +55,12 @@ export const findingGroups = {
 const current = topicOf(
   'findings',
   Object.values(findingGroups).flatMap((group) =>
-    descriptionsIn(group).map(([name, { what, effect, next, page }]) => ({
+    descriptionsIn(group).map(([name, { what, effect, whyWarning, next, page }]) => ({
       name,
       kind: `finding of ${group.source}`,
       what,
       facts: [
-        ['result', effects[effect]],
+        ['result', [effects[effect], whyWarning].filter(Boolean).join(' ')],
         ['next', next],
       ],
       page,

@@ -8,7 +8,7 @@ import { withOneFindingPerCrash } from '../../../checkers/crashes/one-finding.ts
 import { wholeNumberIn } from '../../../checkers/availability/marks.ts';
 import { missedFaults } from '../../core/faults/fault-effect.ts';
 import { distinctFindings } from '../../core/findings/distinct-findings.ts';
-import { verdictOf } from '../../core/findings/grades.ts';
+import { gradeOf, verdictOf } from '../../core/findings/grades.ts';
 import {
   combine,
   severityOf,
@@ -156,8 +156,7 @@ const demoWarnings = ({ given }: Plan): Finding[] =>
     : [
         {
           type: 'demo-tested',
-          kind: 'note',
-          warning: true,
+          ...gradeOf({ harm: 'none' }),
           summary: given.demoWarning,
           entries: [],
         },
