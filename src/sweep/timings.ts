@@ -36,7 +36,7 @@ const amountOf = (role: RoleTimings): number =>
   Number(role.hasLastingLeader);
 
 type Bounds = Pick<StepEnvironment, 'recoveryBoundSeconds' | 'isBoundFixed' | 'startSeconds'> &
-  Partial<Pick<StepEnvironment, 'promises'>>;
+  Partial<Pick<StepEnvironment, 'promises' | 'lateSeconds'>>;
 
 export class Timings {
   /** The roles whose followers were seen to refuse all votes while they have a leader. */
@@ -144,11 +144,15 @@ export class Timings {
     return Math.min(this.failoverSecondsMax(role), isKnown ? measured : Infinity);
   }
 
+  /** The recovery bound for a wait that begins now. It outlasts the effect of a clock fault. */
+  boundSeconds(): number {
+    return this.#bounds.recoveryBoundSeconds + (this.#bounds.lateSeconds?.() ?? 0);
+  }
+
   /** How long a script waits for clients to be served by nodes that have just been restarted. */
   restartSecondsMax(): number {
-    const { recoveryBoundSeconds, isBoundFixed } = this.#bounds;
-    const measured = isBoundFixed ? 0 : this.#expectedRecovery();
-    return Math.max(recoveryBoundSeconds, measured) + this.#bounds.startSeconds();
+    const measured = this.#bounds.isBoundFixed ? 0 : this.#expectedRecovery();
+    return Math.max(this.boundSeconds(), measured) + this.#bounds.startSeconds();
   }
 
   /** How long to wait before concluding that the system does not recover. */
@@ -180,8 +184,8 @@ export class Timings {
   }
 
   #patience(measuredSeconds: number): number {
-    const { recoveryBoundSeconds, isBoundFixed } = this.#bounds;
-    return isBoundFixed ? recoveryBoundSeconds : Math.max(patienceSeconds, measuredSeconds);
+    const bound = this.boundSeconds();
+    return this.#bounds.isBoundFixed ? bound : Math.max(patienceSeconds, measuredSeconds, bound);
   }
 
   #expectedRecovery(): number {

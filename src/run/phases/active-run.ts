@@ -3,6 +3,7 @@ import { loopOptionsOf } from '../../../checkers/loops/checker.ts';
 import { measured } from '../../../nemeses/measured.ts';
 import { isNemesis, type Entry } from '../../core/history/entry.ts';
 import { classify } from '../../core/model/error-registry.ts';
+import { usesEnv } from '../../core/model/roles.ts';
 import { rulesOf, type Rules } from '../../core/model/rules.ts';
 import type { Generator } from '../../core/seams/generator.ts';
 import { clientsOf, type Clients } from '../clients/clients.ts';
@@ -13,6 +14,7 @@ import {
   type Interpretation,
   type Interpreter,
 } from '../interpreter/interpreter.ts';
+import { LateTimers } from '../late-timers.ts';
 import { LoopWatch } from '../loops/loop-watch.ts';
 import { workloadOptionsOf } from '../promises/run-promises.ts';
 import type { NodeExit } from './first-operation.ts';
@@ -31,6 +33,7 @@ export interface ActiveRun extends RunContext {
   /** Makes trials: one operation of each kind, to test whether the system serves clients. */
   readonly trials: Trials;
   readonly loops: LoopWatch;
+  readonly lateTimers: LateTimers;
   /** Only for an actions workload. */
   readonly actions: ActionsRun | undefined;
   /** Checks after the set-up that a service uses the databases that dsp started for it. */
@@ -60,6 +63,9 @@ export function openRun(context: RunContext, settings: ClientSettings): ActiveRu
   if (settings.keepsHistory) listeners.add((entry) => history.push(entry));
   const loops = new LoopWatch(cluster.clock, originNs, loopOptionsOf(plan));
   listeners.add((entry) => loops.note(entry));
+  const lateTimers = new LateTimers(cluster.clock, originNs);
+  // The timers of dsp's own programs are monotonic, unless a bug is planted.
+  if (!usesEnv(resolved.system)) listeners.add((entry) => lateTimers.note(entry));
   const rules = rulesOf(plan);
   const observations = trackObservations(
     resolved.workload,
@@ -122,6 +128,7 @@ export function openRun(context: RunContext, settings: ClientSettings): ActiveRu
     observations,
     trials: trialsOf(plan, resolved),
     loops,
+    lateTimers,
     actions,
   };
 }

@@ -24,7 +24,7 @@ export async function testUnderFaults(
   run: ActiveRun,
   loadOf: (run: ActiveRun) => Load,
 ): Promise<void> {
-  const { plan, cluster, interpreter, actions, signal } = run;
+  const { plan, cluster, interpreter, signal } = run;
 
   if (run.earlier === undefined) await setUp(run);
   if (hasEndedInSetUp(run)) return;
@@ -48,6 +48,11 @@ export async function testUnderFaults(
   if (cluster.nodes.supervision) await cluster.nodes.supervision.restartCrashed();
   if (cluster.nodes.restarts) await untilRestarted(cluster.nodes, cluster.clock, signal);
   if (load.prepareRecovery && !(await load.prepareRecovery())) return;
+  await afterHealing({ ...run, plan: run.lateTimers.extend(plan) }, load);
+}
+
+async function afterHealing(run: ActiveRun, load: Load): Promise<void> {
+  const { plan, cluster, interpreter, actions, signal } = run;
   const deadlineNs = cluster.clock.now() + plan.recoveryBoundSeconds * nsPerSecond;
   const isResponding = load.includesRecovery || (await recover(run));
   if (!signal.aborted) actions?.workload.afterRecovery();

@@ -69,7 +69,8 @@ export class WriteProbe {
   /** Resolves with whether a key was still stuck at the recovery bound. */
   async findsStuckKey(): Promise<boolean> {
     const { outcomes, noteRound } = this.#options;
-    const { workload, recoveryBoundSeconds: boundSeconds } = this.#controls.environment;
+    const { workload } = this.#controls.environment;
+    const boundSeconds = this.#controls.timings.boundSeconds();
     if (workload.finalWrite === undefined || this.#hasFoundStuckKey) return false;
     const isUnwritten = (key: Key): boolean =>
       !outcomes.wasServed(key, 'write', this.#auditBeganAt);

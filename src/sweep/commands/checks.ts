@@ -30,8 +30,9 @@ async function runCheck(
   doubt: string | undefined,
 ): Promise<boolean> {
   const { session, state, problems } = judging;
-  const { controls, load, run } = session;
+  const { controls, load } = session;
   const hangSeconds = hangSecondsOf(judging);
+  const boundSeconds = controls.timings.boundSeconds();
   const seconds = controls.stopwatch();
   const first = await (load.hasKilled && doubt !== undefined
     ? problems.runOutOfTurn(check, hangSeconds)
@@ -39,7 +40,7 @@ async function runCheck(
   session.underFaults.add(check.name);
   if (first.failure === undefined) return true;
   let last = first;
-  while (last.failure !== undefined && seconds() < run.plan.recoveryBoundSeconds) {
+  while (last.failure !== undefined && seconds() < boundSeconds) {
     if (state.mustStop()) return true;
     await controls.wait(Math.max(pauseSeconds, seconds()));
     last = await problems.runOutOfTurn(check, hangSeconds);

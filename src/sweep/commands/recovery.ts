@@ -34,7 +34,7 @@ export const pauseSeconds = 0.5;
 const settlePollSeconds = 0.05;
 
 export const hangSecondsOf = ({ session, baseline }: Judging): number =>
-  session.run.plan.recoveryBoundSeconds + 3 * baseline.longestRunSeconds;
+  session.controls.timings.boundSeconds() + 3 * baseline.longestRunSeconds;
 
 /** One period under faults and the recovery from it. Create it before the load starts. */
 export class Recovery {

@@ -61,12 +61,15 @@ export async function outlastLeader(
 }
 
 /** How long the role may take to replace its leader; undefined unless it has promised to. */
-function promisedSeconds({ environment }: StepControls, role: RoleNodes): number | undefined {
+function promisedSeconds(
+  { environment, timings }: StepControls,
+  role: RoleNodes,
+): number | undefined {
   if (!environment.isHeldTo('failover', role)) return undefined;
   const { failover } = environment.promises;
   return typeof failover === 'object'
-    ? failover.seconds
-    : Math.max(patienceSeconds, environment.recoveryBoundSeconds);
+    ? failover.seconds + (environment.lateSeconds?.() ?? 0)
+    : Math.max(patienceSeconds, timings.boundSeconds());
 }
 
 function reportNoFailover(controls: StepControls, role: RoleNodes, seen: string): void {
