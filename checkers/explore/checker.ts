@@ -99,6 +99,8 @@ class ExplorationReview {
   /** Notes about reads, checks and tables that were not compared. */
   readonly #omissions = new Map<string, Finding>();
   readonly #varyingColumns = new Set<string>();
+  /** The service did not come back after a restart. It is one finding, however often dsp tried. */
+  #outage: Finding | undefined;
   #declared: EffectIntents = {};
   #end: ExploreMarks['explore-ended'] | undefined;
 
@@ -109,7 +111,8 @@ class ExplorationReview {
     else if (mark.f === 'damaged') this.#markDamaged();
     else {
       const { type, why, subject } = mark.value;
-      this.#markInconclusive(reasonsByType.get(type) ?? 'undecided', type, why, subject);
+      if (type === 'not-restarted') this.#outage ??= outageOf(why, subject, mark.index);
+      else this.#markInconclusive(reasonsByType.get(type) ?? 'undecided', type, why, subject);
     }
   }
 
@@ -121,7 +124,7 @@ class ExplorationReview {
     this.#markUnexplainedRestarts();
     this.#checkEnd();
     this.#noteVaryingColumns();
-    return this.#resultWith(confirmedFindings(occurrences));
+    return this.#resultWith(confirmedFindings(occurrences).concat(this.#outage ?? []));
   }
 
   #resultWith(found: readonly Finding[]): CheckResult {
@@ -252,7 +255,7 @@ class ExplorationReview {
     if (this.#end === undefined && isOutOfTime) return;
     if (this.#end === undefined)
       return this.#markInconclusive(
-        this.#inconclusive.size > 0 ? 'undecided' : 'torn',
+        this.#inconclusive.size > 0 || this.#outage ? 'undecided' : 'torn',
         'no-end',
         'the exploration did not finish',
       );
@@ -367,6 +370,14 @@ function splitByGrade(bug: Occurrence[]): Occurrence[][] {
   if (!onlyWarned.some(({ isConfirmed }) => isConfirmed)) return [bug];
   return [bug.filter(({ subject }) => violating.has(subject.id)), onlyWarned];
 }
+
+const outageOf = (why: string, subjectId: string | undefined, index: number): Finding => ({
+  type: 'not-restarted',
+  title: subjectId ?? '',
+  ...gradeOf({ harm: 'stall' }),
+  summary: `the service stayed down after a restart${subjectId ? ` in the trials of ${subjectId}` : ''}: ${why}`,
+  entries: [index],
+});
 
 function note(type: string, title: string, summary: string): Finding {
   return { type, title, kind: 'note', summary, entries: [] };

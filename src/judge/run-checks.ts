@@ -10,6 +10,7 @@ import { withCircumstances } from './stories/circumstances.ts';
 import type { TimedCheck } from './request.ts';
 import { inRunTime } from './run-times.ts';
 import type { StoryInput } from './stories/story-input.ts';
+import { withTrialsOfLines } from '../../checkers/explore/monitor-findings.ts';
 import { withSteps } from './finding-steps.ts';
 import { failedCheck, noticeMs, outOfBudget } from './unfinished.ts';
 
@@ -63,9 +64,10 @@ async function checkWithin(
       const { withTrialPictures } = await importExplanations();
       return { result: withTrialPictures(result, input) };
     }
-    // Assigns each finding to its step if the run tried one fault per step, and rewrites absolute
+    // Assigns each finding to its step or trial, if the run has those, and rewrites absolute
     // timestamps as times since the start of the run.
-    const timed = inRunTime(withSteps(result, input), input.history.header.startedAt);
+    const assigned = withTrialsOfLines(withSteps(result, input), input);
+    const timed = inRunTime(assigned, input.history.header.startedAt);
     // Explaining reads the wire log (the recorded traffic), which may exhaust the budget. So the
     // violation is reported first, and stands in any case.
     if (input.wire && timed.verdict.verdict === 'invalid') onFound((soFar = timed));

@@ -46,7 +46,7 @@ describe.runIf(hasDatabases() && hasNetworks)(
     });
 
     test('sees a mail for a change that was not stored', async () => {
-      expect(await explore('mails-first', 'confirm')).toContain('warning unrecorded-call');
+      expect(await explore('mails-first', 'confirm')).toContain('safety unrecorded-call');
     });
 
     test('confirms a lost call on a restarted process, whose first call is late', async () => {

@@ -94,9 +94,8 @@ describe.runIf(canRun)('rules', () => {
     expect(findingsOf(await explore('broken', subjects, 1, { routes }))).toEqual([
       'safety acknowledged-but-lost shows.balance',
       'safety lost-work shows.balance',
+      'safety refused-but-applied refuse',
       'safety stale-read title',
-      'warning partial sell',
-      'warning refused-but-applied refuse',
       'warning repeated-call printer POST /tickets/_',
     ]);
     expect(findingsOf(await explore('fixed', subjects, 0, { routes }))).toEqual([]);
@@ -114,13 +113,21 @@ describe.runIf(canRun)('rules', () => {
     expect(findingsOf(await explore('fixed', subjects, 0))).toEqual([]);
   });
 
-  test('an invariant turns a partial change into a violation', full, async () => {
+  test('reports a crash and a logged panic once each, with their trials', full, async () => {
+    const { findings } = await explore('broken', 'crash,panic', 1);
+    const violations = findings.filter(({ kind }) => kind !== 'note');
+    expect(violations.map(({ summary }) => summary).toSorted()).toEqual([
+      expect.stringMatching(/^a node crashed after .* exited with exit code 1/),
+      expect.stringMatching(/panic: runtime error.*; that was in a trial of panic, after /),
+    ]);
+  });
+
+  test('an invariant reports a partial change too', full, async () => {
     const paid = 'SELECT id FROM shows WHERE balance = 0 AND id IN (SELECT show FROM tickets)';
     const workload = { invariants: { paid } };
     expect(findingsOf(await explore('broken', 'sell', 1, workload))).toEqual([
       expect.stringMatching(/^safety broken-check .*paid/),
       'safety lost-work shows.balance',
-      'warning partial sell',
     ]);
     expect(findingsOf(await explore('fixed', 'sell', 0, workload))).toEqual([]);
   });

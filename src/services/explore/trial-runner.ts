@@ -213,7 +213,11 @@ export class TrialRunner {
     let { trial } = result;
     const isKill = disturbance.kind === 'kill';
     const hasLostState = isKill && !needsRestart(trial) && !(await this.endsAsUsual());
-    if (disturbance.kind !== 'race' && !isKill && !needsRestart(trial))
+    // The loser of a race takes an error path too, which may leave a lock held.
+    const hasMetError =
+      disturbance.kind !== 'race' ||
+      trial.observed.replies.some((each) => each?.outcome === 'failed');
+    if (hasMetError && !isKill && !needsRestart(trial))
       try {
         trial = await this.#afterRecovery(trial);
       } catch (error) {
@@ -401,7 +405,7 @@ export class TrialRunner {
       this.#isUsual = this.oracle.matches(probe);
       if (this.#isUsual) return trial;
       // The service works, but differs from its references. That is drift, and not an outage.
-      if (replies[0]!.outcome === 'accepted' || replies[0]!.outcome === 'refused') {
+      if (replies.every((each) => each!.outcome === 'accepted' || each!.outcome === 'refused')) {
         await this.checkDrift();
         return trial;
       }

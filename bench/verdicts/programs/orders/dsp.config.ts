@@ -20,6 +20,7 @@ const partner: RoleDefinition = { ...serviceRole('partner.ts', []), faults: 'lin
 
 const setups: Readonly<Record<string, FeatureSetup>> = {
   'analytics-call': { roles: { partner }, effects: { 'partner POST /track': 'optional' } },
+  charge: { roles: { partner } },
   mail: { roles: { mail: mail() }, effects: { mail: 'optional' } },
   outbox: { roles: { partner } },
   'pending-hourly': { roles: { partner }, effects: { 'orders.status': 'repaired-later' } },

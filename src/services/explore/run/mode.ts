@@ -2,6 +2,7 @@
  * The mode of `dsp explore`: trials of one or two requests, in each order and with each failure
  * (ADR 32). `src/services/explore/README.md` explains the explorer.
  */
+import { withOneFindingPerTrialCrash } from '../../../../checkers/explore/monitor-findings.ts';
 import { startDeadline } from './deadline.ts';
 import { explorationOf, withSubjectCommands } from './verdict.ts';
 import { exploreCommand, withOnlySubject } from './command.ts';
@@ -41,7 +42,10 @@ export const explorationMode: Mode = {
   judging: {
     // Recovery is judged trial by trial.
     generalCheckers: () => [],
-    conclude: (_plan, outline, checks) => ({ checks, exploration: explorationOf(outline.marks) }),
+    conclude: (_plan, outline, checks) => ({
+      checks: withOneFindingPerTrialCrash(checks, outline.marks),
+      exploration: explorationOf(outline.marks),
+    }),
     withCaseCommands: (plan, verdict) =>
       withSubjectCommands(verdict, (id) => exploreCommand(withOnlySubject(plan, id))),
   },
