@@ -196,7 +196,7 @@ function mayBeIntended(
     : 'what it has left may be temporary, or belong to another action';
 }
 
-/** A row that differs after a failed call, as by an empty `sent_at`, may be meant for a rare job. */
+/** A row that differs after a failed call, as by an empty `sent_at`, may be for a rare job. */
 function recordedRejectionOf(
   id: number,
   { missing, deviations }: Progress,

@@ -94,6 +94,16 @@ test('a doubt beside a violation still reaches the gate', async () => {
   expect(findings.at(-1)).toMatchObject({ type: 'unfinished-check', title: 'undecided' });
 });
 
+test('a service that stays down is one violation, also if the exploration ends there', async () => {
+  const down = (subject: string): Mark => [
+    'doubt',
+    { subject, type: 'not-restarted', why: 'no port' },
+  ];
+  const { verdict, findings } = await check([open(), down('a+b'), down('c')]);
+  expect(describeVerdict(verdict)).toBe('invalid (liveness)');
+  expect(findings.filter(({ kind }) => kind !== 'note')).toMatchObject([{ title: 'a+b' }]);
+});
+
 test('warns of a check that fails without any request', async () => {
   const nothing = [seen([0, 0]), seen([0, 0], [], { broken: { sum: 'wrong' } })];
   const { findings } = await check([['subject', pair(() => [], { nothing })], end()]);

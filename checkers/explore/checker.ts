@@ -339,7 +339,7 @@ function confirmedFindings(occurrences: readonly Occurrence[]): Finding[] {
     .map(({ reported, bug }) => findingOf(reported, bug, dispensable));
 }
 
-/** An error and a kill at one statement leave the same damage. The kill's finding names it better. */
+/** An error and a kill at one statement leave the same damage, which the kill names better. */
 function withoutRepeatedDamage(occurrences: readonly Occurrence[]): Occurrence[] {
   const ofKills = occurrences.filter((each) => each.isKill && isConfirmedViolation(each));
   const scopes = new Set(ofKills.flatMap(({ difference }) => difference.scope ?? []));

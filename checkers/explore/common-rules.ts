@@ -2,8 +2,8 @@
  * The rules of `dsp explore` that apply to both kinds of trial: a race of two requests, and a
  * request with an injected failure. Each rule compares the trial (`run`) with undisturbed runs of
  * the same requests (the references, in `baseline`). It returns a ruling for the kind of bug that
- * it recognises, or nothing. `ruling(type, title, summary, caveat)` builds one, which is a violation
- * unless it has a caveat. `ruling.ts` describes the evidence.
+ * it recognises, or nothing. `ruling(type, title, summary, caveat)` builds one, which is a
+ * violation unless it has a caveat. `ruling.ts` describes the evidence.
  */
 import { isCoveredCrash, type Observation } from '../../src/core/model/explore.ts';
 import { shortened } from '../../src/core/text/visible-text.ts';

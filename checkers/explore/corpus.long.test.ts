@@ -10,7 +10,7 @@ import { explore } from './checker.ts';
 const read = (name: string): Buffer => readFileSync(`test/fixtures/explorations/${name}`);
 const labels = JSON.parse(String(read('labels.json'))) as Record<string, object>;
 
-/** By application, the subjects with a violation that the recording does not repeat after a restart. */
+/** The subjects with a violation that their recording does not repeat after a restart. */
 const unconfirmed = JSON.parse(String(read('unconfirmed.json'))) as Record<string, object>;
 
 test.each(Object.keys(labels))('%s has its labelled violations', async (name) => {

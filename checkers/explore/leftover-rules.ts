@@ -91,7 +91,7 @@ export function judgeLosersChanges(evidence: TrialEvidence): Ruling[] {
   return [leftoverRuling(ruling('loser-left-changes', id, summary, caveat), left)];
 }
 
-/** A debit of the loser is a harm. A new row may be a duplicate, or an orphan that nothing reads. */
+/** A debit of the loser is harm. A new row may be a duplicate, or an orphan that nothing reads. */
 function caveatOfLoser(
   { baseline, run, allowed }: TrialEvidence,
   loser: number,

@@ -7,7 +7,7 @@ export interface EffectCaveat {
   readonly reason: string;
 }
 
-/** The evidence shows no harm. That includes work that is on record, and so is late but not lost. */
+/** The evidence shows no harm. That includes work that is on record, which is late but not lost. */
 export const harmless = (reason: string): EffectCaveat => ({ kind: 'harmless', reason });
 
 /** The evidence fits both a correct service and a broken one. */
