@@ -9,7 +9,7 @@ import { actionsFrom } from './actions/actions.ts';
 import { once } from './actions/once.ts';
 import { serviceInvariants } from './actions/service-invariants.ts';
 import { assertions } from './assertions.ts';
-import { availability } from './availability/checker.ts';
+import { availability, availabilityFrom } from './availability/checker.ts';
 import { bankFrom } from './bank/bank.ts';
 import { calm } from './calm/calm.ts';
 import { causalTimesFrom } from './causal/causal-times.ts';
@@ -165,7 +165,7 @@ export const checkers: Readonly<Record<string, CheckerEntry>> = {
   members: fixed(members),
   messages: { description: messagesFrom({}).description, make: messagesFrom },
   stats: fixed(stats),
-  availability: fixed(availability),
+  availability: { description: availability.description, make: availabilityFrom },
   'unhandled-errors': fixed(unhandledErrors),
   'log-patterns': { description: logPatternsFrom({}).description, make: logPatternsFrom },
   'unexpected-exits': fixed({ ...unexpectedExits, spec: { checker: 'unexpected-exits' } }),

@@ -9,6 +9,7 @@
 import { majorityOf } from '../../src/core/model/ids.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
+import { gradeOf } from '../../src/core/findings/grades.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { counted } from '../claims/shown.ts';
 import { type FaultImpact, faultImpactsIn } from './disturbances.ts';
@@ -114,8 +115,7 @@ function unlinkedWarning(mark: Entry): Finding {
   const [role, ports] = ['role', 'ports'].map((field) => String(fieldOf(mark, field)));
   return {
     type: unlinkedRole,
-    kind: 'note',
-    warning: true,
+    ...gradeOf({ harm: 'none' }),
     title: `${role} listens at an undeclared port`,
     summary: `${role} listens at ${ports} without links, so faults miss the calls to it: add expose: [${ports}] to its service`,
     entries: [mark.index],

@@ -7,6 +7,7 @@
  */
 import { fields } from '../../src/core/data/fields.ts';
 import { evidenceOf } from '../../src/core/faults/evidence.ts';
+import { gradeOf } from '../../src/core/findings/grades.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import {
   type Entry,
@@ -55,7 +56,8 @@ export function keptConnection(
   const title = 'a connection stayed in use after a failover had made it read-only';
   const summary = `${String(from)} kept a read-only connection to ${String(to)} for ${Math.round(seconds)} s after a failover, and ${grouped(Number(refusals))} writes failed on it`;
   const finding = { type: 'kept-connection', summary, details: { from, to, seconds, refusals } };
-  return seconds > recoveryBoundSeconds && Number(refusals) >= refusalsMin && failure !== undefined
-    ? { ...finding, kind: 'liveness', entries: [failure.index] }
-    : { ...finding, kind: 'note', warning: true, title, entries: [stop!.index] };
+  const hasLasted = seconds > recoveryBoundSeconds && Number(refusals) >= refusalsMin;
+  return hasLasted && failure !== undefined
+    ? { ...finding, ...gradeOf({ harm: 'stall' }), entries: [failure.index] }
+    : { ...finding, ...gradeOf({ harm: 'none' }), title, entries: [stop!.index] };
 }

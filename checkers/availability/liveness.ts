@@ -9,6 +9,7 @@ import {
   valid,
   type Verdict,
 } from '../../src/core/findings/verdict.ts';
+import { doubtedStall } from './doubted-stall.ts';
 import type { Recovery } from './recovery-phase.ts';
 import type { ShortTimeout } from './short-timeout.ts';
 import type { Stalls } from './stalls.ts';
@@ -18,6 +19,8 @@ export interface LivenessEvidence {
   readonly recovery?: Recovery;
   /** Periods without progress although enough nodes were up and connected. */
   readonly stalls?: Stalls | undefined;
+  /** Periods without progress that the system's other promises rule out. */
+  readonly outages?: readonly Finding[];
   /** A connection that stayed in use after a failover made it read-only: a violation or a note. */
   readonly kept?: Finding | undefined;
   /** Steady loads that were served before a fault, and not after it. */
@@ -65,19 +68,24 @@ function withStorms(others: Liveness, storms: readonly Finding[]): Liveness {
 function judgeRecoveryAndStalls({
   recovery,
   stalls,
+  outages = [],
   isVacuous,
   shortTimeout,
 }: LivenessEvidence): Liveness {
   const unrecovered = recovery?.kind === 'not-recovered' ? recovery : undefined;
   const stalled = stalls !== undefined && stalls.findings.length > 0 ? stalls : undefined;
-  const findings = [...(stalled?.findings ?? []), ...(unrecovered ? [unrecovered.finding] : [])];
+  const findings = [
+    ...(stalled?.findings ?? []),
+    ...outages,
+    ...(unrecovered ? [unrecovered.finding] : []),
+  ];
   if (findings.length === 0 && !isVacuous) return { verdict: valid, problems: [], findings };
-  const problems = [stalled?.summary, unrecovered?.finding.summary].filter(
+  const problems = [stalled?.summary, outages[0]?.summary, unrecovered?.finding.summary].filter(
     (each) => each !== undefined,
   );
   // Too high a load explains a failed recovery, but not a stall.
   if (unrecovered?.wasSaturated === true && stalled === undefined)
-    return { verdict: unknown('undecided'), problems: [saturated], findings: findings.map(asNote) };
+    return inDoubt(findings, saturated);
   const timeout = shortTimeout();
   // The run is only vacuous. The timeout is worth a mention if it is too short for every client.
   if (findings.length === 0 && timeout?.isGeneral !== true)
@@ -85,17 +93,17 @@ function judgeRecoveryAndStalls({
   // The timeout must explain everything: each unrecovered client, and a stall, which affects all.
   const isExplained =
     timeout !== undefined &&
-    (stalled === undefined || timeout.isGeneral) &&
+    ((stalled === undefined && outages.length === 0) || timeout.isGeneral) &&
     (unrecovered?.failures ?? []).every((failure) => timeout.explains(failure));
   if (!isExplained) return { verdict: invalid('liveness'), problems, findings };
-  return {
-    verdict: unknown('undecided'),
-    problems: [timeout.summary],
-    findings: findings.map(asNote),
-  };
+  return inDoubt(findings, timeout.summary);
 }
 
 const saturated =
   'the load saturated the system: clients timed out after healing, but a single client was served once the others had stopped; lower --concurrency or --rate, or raise --operation-timeout-ms';
 
-const asNote = (finding: Finding): Finding => ({ ...finding, kind: 'note' });
+const inDoubt = (findings: readonly Finding[], reason: string): Liveness => ({
+  verdict: unknown('undecided'),
+  problems: [reason],
+  findings: findings.map((finding) => doubtedStall(finding, reason)),
+});

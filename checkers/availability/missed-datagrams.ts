@@ -2,6 +2,7 @@
 import { fields } from '../../src/core/data/fields.ts';
 import { evidenceOf } from '../../src/core/faults/evidence.ts';
 import { type Fault, faultTimeline } from '../../src/core/faults/timeline.ts';
+import { gradeOf } from '../../src/core/findings/grades.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
 
@@ -16,8 +17,7 @@ export function missedDatagramNotes(marks: readonly Entry[]): Finding[] {
   return [
     {
       type: missedDatagrams,
-      kind: 'note',
-      warning: true,
+      ...gradeOf({ harm: 'none' }),
       title: 'faults of links may have missed UDP',
       summary: `${nemeses.join(', ')} may have missed datagrams: ${whyMissed(first)}`,
       entries: [first.start.invoke.index],

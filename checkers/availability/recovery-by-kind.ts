@@ -10,6 +10,7 @@
  */
 import { type Entry, isClient } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
+import { gradeOf } from '../../src/core/findings/grades.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { isAbandoned, isMisdirected, isRefusal, isUnclassifiedError } from './error-classes.ts';
 import { RecoveryBaseline } from './baseline.ts';
@@ -120,8 +121,7 @@ const notLeaderHint = "throw new SessionError('not-leader'), so that a client tr
 
 const stayedAtFollowers = (refusal: Entry, tried: readonly Entry[]): Finding => ({
   type: 'clients-stay-at-followers',
-  kind: 'note',
-  warning: true,
+  ...gradeOf({ harm: 'none' }),
   summary: `followers refuse clients with ${refusal.error}, even without faults: ${notLeaderHint}`,
   entries: invocationsOf([refusal], tried),
 });
@@ -173,7 +173,7 @@ function notRecovered(
     : `${clients} did not recover`;
   return {
     type: 'not-recovered',
-    kind: 'liveness',
+    ...gradeOf({ harm: 'stall' }),
     summary: `${problem}${within} after healing: ${lastFailures(outages, failedAt)}`,
     entries: invocationsOf(failures, tried).slice(0, entriesMax),
     details: {

@@ -11,6 +11,7 @@
  */
 import { type Entry, isClient, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
+import { gradeOf } from '../../src/core/findings/grades.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { isResponse, isRefusal } from './error-classes.ts';
 import { countErrors, mostOften } from './counts.ts';
@@ -145,7 +146,7 @@ function notRecovered(attempts: RecoveryPhase, servedThreads: number): Recovery 
   const why = failures.size === 0 ? '' : `: ${lastFailures(failures, failedAt)}`;
   const finding: Finding = {
     type: 'not-recovered',
-    kind: 'liveness',
+    ...gradeOf({ harm: 'stall' }),
     summary: `${missing} did not recover${within} after healing${why}`,
     entries: lastTries.slice(0, entriesMax),
     details: { threads, recoveredThreads: servedThreads, errors },

@@ -10,6 +10,7 @@
 import { fields } from '../../src/core/data/fields.ts';
 import { nemesisTraitsOf } from '../../src/core/faults/nemesis-traits.ts';
 import { notTested } from '../../src/core/findings/effect-notes.ts';
+import { gradeOf } from '../../src/core/findings/grades.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import type { HistoryEntries } from '../../src/core/history/entry-columns.ts';
@@ -70,7 +71,7 @@ export function retryStormOf(
   const errors = countErrors(failures);
   return {
     type: 'retry-storm',
-    kind: 'liveness',
+    ...gradeOf({ harm: 'stall' }),
     summary:
       `${rounded(opsPerSec)} operations a second were served before a fault, but ${rounded(servedPerSecond)} in the ${seconds} s after healing, as in a retry storm; ` +
       `${failures.length} failed${mostOften(errors)}`,

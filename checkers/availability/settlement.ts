@@ -9,6 +9,7 @@
  * the verdict.
  */
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
+import { gradeOf } from '../../src/core/findings/grades.ts';
 import {
   type Finding,
   invalid,
@@ -65,7 +66,12 @@ function unsettled(begin: Entry | undefined, failed: Entry, marks: readonly Entr
     : 'no node was running';
   const summary = `the cluster did not settle ${within} ${when}: ${states || fallbackReason}`;
   if (isSilent) return { verdict: unknown('undecided'), summary, findings: [] };
-  const finding = { type: notSettled, kind: 'liveness', summary, entries: [failed.index] } as const;
+  const finding = {
+    type: notSettled,
+    ...gradeOf({ harm: 'stall' }),
+    summary,
+    entries: [failed.index],
+  } as const;
   return { verdict: invalid('liveness'), summary, findings: [finding] };
 }
 

@@ -13,6 +13,7 @@ import { type Entry, isClient, phaseProcess } from '../../src/core/history/entry
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { entryPairsOf } from '../../src/core/history/operation.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
+import { gradeOf } from '../../src/core/findings/grades.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { isResponse } from './error-classes.ts';
 import { type FaultImpact, faultImpactsIn } from './disturbances.ts';
@@ -173,7 +174,7 @@ function summaryOf(stall: Stall, boundSeconds: number): string {
 
 const findingOf = (stall: Stall, boundSeconds: number): Finding => ({
   type: 'stall',
-  kind: 'liveness',
+  ...gradeOf({ harm: 'stall' }),
   summary: summaryOf(stall, boundSeconds),
   entries: stall.disturbances.map(({ index }) => index).slice(0, entriesMax),
   details: {

@@ -7,16 +7,17 @@
  * node, round after round until the recovery bound had passed, while another key worked.
  */
 import { faultTimeline } from '../../src/core/faults/timeline.ts';
+import { type Evidence, gradeOf, verdictOf } from '../../src/core/findings/grades.ts';
 import {
   combine,
   type Finding,
   invalid,
-  unknown,
   valid,
   type Verdict,
 } from '../../src/core/findings/verdict.ts';
 import { type Entry, type Key, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
+import { stepSpans } from '../../src/core/history/sweep-spans.ts';
 import {
   finalWrites,
   type KeyAccess,
@@ -83,7 +84,7 @@ function stuckInRetries(marks: readonly Entry[], history: HistoryEntries): Liven
   return {
     verdict: combine(judged.map(({ verdict }) => verdict)),
     problems: judged
-      .filter(({ verdict }) => verdict !== valid)
+      .filter(({ verdict }) => verdict.verdict !== 'valid')
       .map(({ finding }) => finding.summary),
     findings: [...judged.map(({ finding }) => finding), ...unreadNotes(marks, outcomes)],
   };
@@ -145,33 +146,47 @@ function judge(
   history: HistoryEntries,
 ): { readonly verdict: Verdict; readonly finding: Finding } {
   const finding = findingOf(failing);
-  const asNote = (reason: string): Finding => ({
-    ...finding,
-    kind: 'note',
-    summary: `${finding.summary}; ${reason}`,
-  });
+  const judged = (evidence: Omit<Evidence, 'harm'>, reason: string) => {
+    const grade = gradeOf({ harm: 'stall', ...evidence });
+    const summary = `${finding.summary}; ${reason}`;
+    return { verdict: verdictOf([grade]), finding: { ...finding, ...grade, summary } };
+  };
   const completions = failing.failures.map(({ lastCompletion }) => lastCompletion);
-  const excuse = excuseFor(completions, marks);
-  if (excuse !== undefined)
-    return { verdict: valid, finding: { ...asNote(excuse), warning: true } };
-  if (!failing.isProven)
-    return { verdict: unknown('undecided'), finding: asNote('no other key kept working either') };
+  const damage = damageBefore(failing.failures[0]!.firstInvoke, marks);
+  if (damage === 'lasting')
+    return judged({ isDeclared: true }, 'a store may refuse data that disk-damage has destroyed');
+  if (mayStayRefused(completions, marks))
+    return judged({ isDeclared: true }, 'the workload may allow that');
+  if (damage === 'repaired')
+    return judged({ isInDoubt: true }, 'the disk-damage of an earlier step may be the cause');
+  if (!failing.isProven) return judged({ isInDoubt: true }, 'no other key kept working either');
   const timeout = shortTimeoutIn(marks, history);
   if (timeout !== undefined && completions.every((each) => timeout.explains(each)))
-    return { verdict: unknown('undecided'), finding: asNote(timeout.summary) };
-  return { verdict: invalid('liveness'), finding: { ...finding, story: storyOf(failing) } };
+    return judged({ isInDoubt: true }, timeout.summary);
+  return { verdict: verdictOf([finding]), finding: { ...finding, story: storyOf(failing) } };
 }
 
-/** Why a correct system may fail like this for good, if it may. */
-function excuseFor(completions: readonly Entry[], marks: readonly Entry[]): string | undefined {
-  const wasDamaged = faultTimeline(marks).some(
-    ({ family, outcome, miss }) => family === 'disk-damage' && outcome !== 'skipped' && !miss,
-  );
-  if (wasDamaged) return 'a store may refuse data that disk-damage has destroyed';
+/** Damage explains no failure that began before it. A sweep repairs it within its step. */
+function damageBefore(
+  { index }: Entry,
+  marks: readonly Entry[],
+): 'lasting' | 'repaired' | undefined {
+  const damage = faultTimeline(marks)
+    .filter(
+      ({ family, outcome, miss }) => family === 'disk-damage' && outcome !== 'skipped' && !miss,
+    )
+    .findLast(({ start }) => start.invoke.index < index);
+  if (damage === undefined) return undefined;
+  const spans = stepSpans(marks);
+  const stepAt = (at: number) => spans.findLast(({ from }) => from <= at);
+  return stepAt(damage.start.invoke.index) === stepAt(index) ? 'lasting' : 'repaired';
+}
+
+/** A workload with a custom checker may refuse an operation for good. */
+function mayStayRefused(completions: readonly Entry[], marks: readonly Entry[]): boolean {
   const recover = marks.find(({ process, f }) => process === phaseProcess && f === 'recover');
-  return recover && fieldOf(recover, 'refusalsMayLast') === true && completions.every(isRefusal)
-    ? 'the workload may allow that'
-    : undefined;
+  const mayLast = recover !== undefined && fieldOf(recover, 'refusalsMayLast') === true;
+  return mayLast && completions.every(isRefusal);
 }
 
 function findingOf({ access, failures, keysInAll, boundSeconds, toNs }: FailingKeys): Finding {
@@ -181,7 +196,7 @@ function findingOf({ access, failures, keysInAll, boundSeconds, toNs }: FailingK
   const example = `${failures.length > 1 ? 'for example' : 'namely'} key ${key}`;
   return {
     type: access === 'read' ? 'unreadable-key' : 'unwritable-key',
-    kind: 'liveness',
+    ...gradeOf({ harm: 'stall' }),
     summary: `${subject} could not be ${participles[access]} for ${boundSeconds} s after recovery, ${example}: ${errorOf(lastCompletion)}`,
     // A sweep blames the step of the first entry.
     entries: [

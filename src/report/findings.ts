@@ -153,7 +153,8 @@ function toReportFinding(
  */
 function storyMoments({ type, details, clues = [] }: Finding): StoryMoment[] {
   const { fromNs, toNs } = fields(details);
-  if (type === 'stall' && typeof fromNs === 'number' && typeof toNs === 'number')
+  const isStall = type === 'stall' || type === 'lasting-outage';
+  if (isStall && typeof fromNs === 'number' && typeof toNs === 'number')
     return [
       { name: 'clients', text: 'no operation succeeds', startUs: toUs(fromNs), endUs: toUs(toNs) },
     ];

@@ -19,6 +19,11 @@ export interface StepHost {
   underFault(fault: TimedFault): Promise<void>;
   /** Keeps the fault active until it resolves, if the load needs longer to meet it. */
   beforeHealing?(family: string): Promise<void> | undefined;
+  /**
+   * For a script that has given up: keeps its faults while the cluster owes clients a response.
+   * Resolves with whether the cluster is stuck. Absent if the load cannot show that.
+   */
+  outlastStall?(): Promise<boolean>;
   /** Written keys, as an audit would choose them; none if the workload cannot read them. */
   sampleKeys(): readonly Key[];
   /** Absent if the sweep learns no points. */

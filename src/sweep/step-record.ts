@@ -17,6 +17,8 @@ export interface StepRecord {
   isUnreached?: true;
   /** The history shows a violation, such as an exit. */
   hasProblem?: true;
+  /** The cluster served no client for as long as it may. */
+  isStalled?: true;
   /** Another attempt would not get further. */
   isFinal?: true;
   /** For the audit: keys that a scenario wrote, and a node that may have diverged. */

@@ -1,4 +1,9 @@
-/** `failover`: a lost leader is replaced in time. `src/sweep/steps/failover.ts` judges it. */
+/**
+ * `failover`: a lost leader is replaced in time. `src/sweep/steps/failover.ts` times a single
+ * failover, and the check `availability` watches the whole run.
+ */
+import { fields } from '../data/fields.ts';
+import { namesIn } from '../faults/fault-aim.ts';
 import type { Promises } from '../model/promises.ts';
 import { hasAnyCheck } from './checks.ts';
 import type { PromiseDefinition } from './definition.ts';
@@ -21,7 +26,9 @@ export const failover: PromiseDefinition<NonNullable<Promises['failover']>> = {
   // A new leader must accept a write, and `membership` only reads.
   isJudgedBy: (workload) => !hasAnyCheck(workload, 'members'),
 
-  isBrokenBy: ({ finding }) => finding.type === 'leader-not-replaced',
+  isBrokenBy: ({ finding: { type, details } }) =>
+    type === 'leader-not-replaced' ||
+    (type === 'lasting-outage' && namesIn(fields(details)['away']).length > 0),
   isDoubtedBy: stopsProgress,
   weakerFor: () => false,
 };

@@ -15,6 +15,11 @@ export const recoveryFindings: FindingGroup = {
       next: 'Look for a leader that neither commits nor steps down. Omit the bound if your system needs more than a majority.',
       page: 'docs/reference/availability.md#stalls',
     },
+    'lasting-outage': {
+      what: 'No operation, or no write, got a response in time, although no fault was active, or a majority was up and connected and the system promises `failover`',
+      next: 'Read the logs of the connected nodes in `dsp open`, and look for the reason why none of them leads. If the system is only slow, raise `--recovery-bound-seconds`.',
+      page: 'docs/reference/availability.md#progress',
+    },
     'retry-storm': {
       what: 'A steady load was served before a fault, and is not served after it has healed',
       next: 'Look for retries without a limit or a backoff, and for a circuit breaker that stays open.',
@@ -22,6 +27,8 @@ export const recoveryFindings: FindingGroup = {
     },
     'kept-connection': {
       what: 'A service kept using a connection that a failover had made read-only',
+      whyWarning:
+        'Until it outlasts the recovery bound and fails clients, it is part of a failover, which may take that long.',
       effect: 'graded',
       next: 'Discard a connection when the database says that it is read-only.',
       page: 'docs/reference/faults.md#injected-errors',
@@ -58,12 +65,14 @@ export const recoveryFindings: FindingGroup = {
     },
     'slow-recovery': {
       what: 'The system recovered from a step, but took over 20 s',
+      whyWarning: 'The system recovered within its limit, and lost nothing.',
       effect: 'warning',
       next: 'Read the log of the node that it names. `--recovery-bound-seconds` turns a limit into a violation.',
       page: 'docs/reference/sweep-steps.md#how-long-a-step-waits',
     },
     'clients-stay-at-followers': {
       what: 'Some clients never succeeded, because they kept sending requests to followers',
+      whyWarning: 'The followers refuse clients without a fault too, and the leader serves them.',
       effect: 'warning',
       next: 'Let the client throw `not-leader`, so that dsp tries another node.',
     },
@@ -93,14 +102,20 @@ export const recoveryFindings: FindingGroup = {
   },
 };
 
+const keyMayStayRefused =
+  'A store may refuse data that `disk-damage` has destroyed, and a custom checker decides itself what its workload may refuse.';
+
 export const auditFindings: FindingGroup = {
   source: 'the audit',
   effect: 'liveness',
   next: 'Read the logs of the nodes in `dsp open`. If the system is only slow, raise `--recovery-bound-seconds`.',
   page: 'docs/reference/sweep-steps.md#what-the-audit-checks',
   types: {
-    'unreadable-key': 'No node serves a key, while other keys can be read',
-    'unwritable-key': 'Every write to a key fails',
+    'unreadable-key': {
+      what: 'No node serves a key, while other keys can be read',
+      whyWarning: keyMayStayRefused,
+    },
+    'unwritable-key': { what: 'Every write to a key fails', whyWarning: keyMayStayRefused },
     'not-converged':
       'The nodes disagree about a key that no client is writing. This applies where reads may be stale without limit',
   },
@@ -114,8 +129,10 @@ export const nameFindings: FindingGroup = {
   types: {
     'needs-peer-name':
       'A node cannot rejoin while the name of a stopped peer does not resolve, although it can if the name resolves',
-    'stale-address':
-      'After a peer has moved, a node keeps connecting to its old address. This is a violation if the node accepts no write under a partition that the cluster survived before the move, and otherwise a warning',
+    'stale-address': {
+      what: 'After a peer has moved, a node keeps connecting to its old address. This is a violation if the node accepts no write under a partition that the cluster survived before the move, and otherwise a warning',
+      whyWarning: 'Writes continued, because the moved node dials its peers itself.',
+    },
   },
 };
 
@@ -135,6 +152,7 @@ export const clusterFindings: FindingGroup = {
       'A replica lagged after a step and made no progress, which breaks the promise `catchUp`',
     'slow-failover': {
       what: "A failover took over 10 s, and over five times as long as the system's earlier ones",
+      whyWarning: 'The failover ended within its limit.',
       effect: 'warning',
       page: backToNormal,
     },
@@ -143,13 +161,14 @@ export const clusterFindings: FindingGroup = {
       next: 'Look for a leader that keeps its role while its disk hangs.',
     },
     'members-differ': {
-      what: "A node's list of members differed from the leader's for the whole recovery bound, while writes were accepted",
-      effect: 'graded',
+      what: "A node's list of members differed from the leader's for the whole recovery bound. If no write was accepted meanwhile, the run is `unknown`",
       next: 'Check that a membership change survives a restart, and is rolled back with the log.',
       page: 'docs/reference/sweep-steps.md#changes-of-members',
     },
     'broken-first-start': {
       what: 'A node that crashed during its first start does not come up again',
+      whyWarning:
+        'No write had been acknowledged, and it takes a torn write, a script or a bootstrap that a restart does not repeat.',
       effect: 'graded',
       next: 'Write each file under a temporary name, sync it, and rename it.',
       page: 'docs/reference/disks.md#the-first-start',
@@ -172,6 +191,7 @@ export const gapFindings: FindingGroup = {
     'not-tested': 'Names something that the run did not test, and says why',
     'hit-nothing': {
       what: 'The fault of a step had no effect, so the step tested nothing',
+      whyWarning: 'It is a gap in the test, and says nothing about the system.',
       effect: 'warning',
     },
     'step-remedy': {
@@ -189,6 +209,7 @@ export const gapFindings: FindingGroup = {
     },
     'audit-incomplete': {
       what: 'After a step, the audit could not read some keys, so it may have missed their loss',
+      whyWarning: 'The keys were not seen to stay unreadable, and the final reads try them again.',
       effect: 'warning',
       next: 'Read the errors of those reads in `dsp open`.',
       page: 'docs/reference/sweep-steps.md#what-the-audit-checks',
@@ -215,6 +236,8 @@ export const gapFindings: FindingGroup = {
     },
     'missed-datagrams': {
       what: 'A network fault may have let UDP datagrams through',
+      effect: 'warning',
+      whyWarning: 'It is a gap in the test, and says nothing about the system.',
       page: 'docs/reference/faults.md#datagrams',
     },
     'undeclared-port': {
@@ -224,6 +247,7 @@ export const gapFindings: FindingGroup = {
     },
     'unlinked-role': {
       what: 'A role listens at a port that it does not declare, so faults miss the calls to it',
+      whyWarning: 'It is a gap in the test, and says nothing about the system.',
       effect: 'warning',
       next: 'Add the port to `expose` of its service.',
       page: 'docs/reference/networks.md#services-without-a-declared-port',

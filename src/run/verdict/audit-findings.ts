@@ -1,5 +1,6 @@
 /** Warns of an audit in a cluster's sweep that could not read its sample. */
 import { counted } from '../../../checkers/claims/shown.ts';
+import { gradeOf } from '../../core/findings/grades.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { auditIn, type StepSpan, sweepMarks } from '../../core/history/sweep-spans.ts';
 
@@ -12,6 +13,6 @@ export function auditFindings(span: StepSpan): Finding[] {
   const unread = audit.keys === 0 ? 'any key' : counted(audit.unreadKeys, 'key');
   const summary = `the audit could not read ${unread}`;
   return [
-    { type: 'audit-incomplete', kind: 'note', warning: true, summary, step: span.id, entries: [] },
+    { type: 'audit-incomplete', ...gradeOf({ harm: 'none' }), summary, step: span.id, entries: [] },
   ];
 }

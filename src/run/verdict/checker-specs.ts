@@ -9,6 +9,7 @@ import { ruleChecker } from '../../core/model/event-rules.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { builtIn } from '../plan/definitions.ts';
 import { monitors } from '../modes/monitors.ts';
+import { progressLimitsOf } from '../promises/progress-limits.ts';
 import { modeOf } from '../modes/registry.ts';
 
 /**
@@ -28,6 +29,8 @@ export function checkerSpecsOf(plan: Plan): readonly CheckerSpec[] {
   const { patternsByRole: patterns, invariants } = plan;
   const specOf = (checker: string): CheckerSpec => {
     if (checker === loopsChecker) return { checker, options: { ...loopOptionsOf(plan) } };
+    if (checker === 'availability')
+      return { checker, options: { progress: progressLimitsOf(plan) } };
     return patterns && invariants?.includes(checker)
       ? { checker, options: { patterns } }
       : { checker };

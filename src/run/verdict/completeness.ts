@@ -7,6 +7,7 @@
  * safety only. It is never valid, because the missing part of its history may contain a violation:
  * its verdict is at best unknown, with the reason `torn`.
  */
+import { doubtedStall } from '../../../checkers/availability/doubted-stall.ts';
 import { fieldOf } from '../../../checkers/availability/marks.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import { type CheckResult, unknown, valid } from '../../core/findings/verdict.ts';
@@ -52,7 +53,7 @@ function earlyEnd(phases: readonly Entry[], error: string | undefined): string |
   return isInterrupted(phases) ? 'the run was interrupted' : undefined;
 }
 
-/** Weakens a liveness violation to unknown, and its findings to notes. */
+/** Weakens a liveness violation to unknown, and puts its findings in doubt. */
 const safetyOnly = (check: CheckResult): CheckResult => ({
   ...check,
   verdict:
@@ -60,6 +61,6 @@ const safetyOnly = (check: CheckResult): CheckResult => ({
       ? unknown('torn')
       : check.verdict,
   findings: check.findings.map((finding) =>
-    finding.kind === 'liveness' ? { ...finding, kind: 'note' } : finding,
+    finding.kind === 'liveness' ? doubtedStall(finding, 'the run ended early') : finding,
   ),
 });

@@ -10,6 +10,7 @@ import { crashPointName, describeDiskCall } from '../../core/faults/crash-point.
 import { allKept } from '../../core/faults/crash-state.ts';
 import type { DiskEvidence } from '../../core/findings/disk-evidence.ts';
 import type { StepResult } from '../../core/findings/sweep-table.ts';
+import { gradeOf } from '../../core/findings/grades.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { type Entry, phaseProcess } from '../../core/history/entry.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -95,7 +96,8 @@ function findingOf(crash: RecordedCrash): Finding {
   return {
     type: 'broken-first-start',
     title: point.files,
-    ...(caveat === undefined ? { kind: 'liveness' } : { kind: 'note', warning: true }),
+    // Before its first write a cluster has no client and no data to harm, so only proof counts.
+    ...gradeOf({ harm: caveat === undefined ? 'stall' : 'none' }),
     step: id,
     summary: `${effect} after ${fault} ${point.moment} ${describeDiskCall(point)} (state ${state})${error ? `: ${error}` : ''}`,
     story: [

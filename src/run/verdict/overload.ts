@@ -5,6 +5,7 @@
  *
  * A busy host is only one possible cause, so the nodes' own errors are quoted before it.
  */
+import { doubtedStall } from '../../../checkers/availability/doubted-stall.ts';
 import { notSettled } from '../../../checkers/availability/settlement.ts';
 import { fields } from '../../core/data/fields.ts';
 import { spanOfFinding } from '../../core/findings/finding-span.ts';
@@ -76,7 +77,7 @@ export function withOverload(
       ...check,
       verdict: unknown('undecided'),
       summary: describe(first, withQuotedErrors(summary, findings)),
-      findings: findings.map(asNote),
+      findings: findings.map(inDoubt),
     };
   });
 }
@@ -108,9 +109,12 @@ function withQuotedErrors(summary: string, findings: readonly Finding[]): string
 const neverSettled = (marks: readonly Entry[]): boolean =>
   marks.some(({ f }) => f === notSettled) && !marks.some(({ f }) => f === 'load');
 
-const asNote = (finding: Finding): Finding =>
+const inDoubt = (finding: Finding): Finding =>
   finding.kind === 'liveness'
-    ? { ...finding, kind: 'note', summary: withQuotedErrors(finding.summary, [finding]) }
+    ? doubtedStall(
+        { ...finding, summary: withQuotedErrors(finding.summary, [finding]) },
+        'dsp or its clients ran late meanwhile',
+      )
     : finding;
 
 /**
@@ -128,6 +132,7 @@ const phasesOf: Readonly<Record<string, readonly [begin: string, end: string]>> 
 const typesWithSpan = new Set([
   ...breachTypes,
   'stall',
+  'lasting-outage',
   'retry-storm',
   'command-keeps-failing',
   'requests-refused',

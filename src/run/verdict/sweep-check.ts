@@ -13,9 +13,9 @@ import { effectNotes, notTested } from '../../core/findings/effect-notes.ts';
 import { stepIdsOf, stepRemedy, tallyOf } from '../../core/findings/sweep-account.ts';
 import { isCalm, type StepResult } from '../../core/findings/sweep-table.ts';
 import { unfinishedNote } from '../../core/findings/unfinished-check.ts';
+import { gradeOf, verdictOf, type Evidence } from '../../core/findings/grades.ts';
 import {
   combine,
-  invalid,
   unknown,
   valid,
   type CheckResult,
@@ -62,12 +62,16 @@ export function leftoversCheck(marks: readonly Entry[]): CheckResult[] {
 }
 
 export function sweepCheckOf(findings: readonly Finding[]): CheckResult {
-  const certain = findings.find(({ kind }) => kind !== 'note');
-  const verdict = certain ? invalid('liveness') : valid;
-  return { checker: sweepName, verdict, summary: certain?.summary ?? '', findings };
+  const worst =
+    findings.find(({ kind }) => kind !== 'note') ?? findings.find(({ undecided }) => undecided);
+  return {
+    checker: sweepName,
+    verdict: verdictOf(findings),
+    summary: worst?.summary ?? '',
+    findings,
+  };
 }
 
-/** The leftovers of one step. A certain one is a liveness violation, and any other a warning. */
 const leftoversOf = ({ id, marks, fromNs }: StepSpan): Finding[] =>
   sweepMarks(marks, 'sweep-leftover').map(({ type, from, to, summary, isCertain, ...mark }) =>
     Object.assign(
@@ -79,11 +83,18 @@ const leftoversOf = ({ id, marks, fromNs }: StepSpan): Finding[] =>
         entries: [mark.index],
         details: { fromNs, toNs: mark.timeNs, ...present({ othersServed: mark.othersServed }) },
       },
-      isCertain === true
-        ? ({ kind: 'liveness' } as const)
-        : ({ kind: 'note', warning: true } as const),
+      gradeOf(evidenceOfLeftover(String(type), isCertain === true)),
     ),
   );
+
+/**
+ * A leftover that is not certain has held up no client. The exception is a list of members that
+ * stays different, which only a lack of writes may explain.
+ */
+function evidenceOfLeftover(type: string, isCertain: boolean): Evidence {
+  if (isCertain) return { harm: 'stall' };
+  return type === 'members-differ' ? { harm: 'stall', isInDoubt: true } : { harm: 'none' };
+}
 
 /**
  * Builds the table of steps, and adds warnings and the coverage to the check from `leftoversCheck`.
@@ -138,8 +149,7 @@ function slowRecoveryWarnings(span: StepSpan): Finding[] {
   return [
     {
       type: 'slow-recovery',
-      kind: 'note',
-      warning: true,
+      ...gradeOf({ harm: 'none' }),
       summary,
       title: id,
       step: id,
@@ -173,8 +183,7 @@ function hangWarnings({ marks, steps }: Outline): Finding[] {
     const summary = `in step ${id}, ${counted(timedOut, 'action')} got no response in time, although the fault delays nothing: a timeout may be missing`;
     return {
       type: 'no-response',
-      kind: 'note',
-      warning: true,
+      ...gradeOf({ harm: 'none' }),
       summary,
       title: id,
       step: id,
@@ -322,8 +331,7 @@ const unreachedNote = ({ id, why }: StepResult): Finding => ({
 const missWarning = ({ id, why }: StepResult): Finding => ({
   type: 'hit-nothing',
   title: id,
-  kind: 'note',
-  warning: true,
+  ...gradeOf({ harm: 'none' }),
   summary: `step ${id} was not tested: ${why}`,
   step: id,
   entries: [],

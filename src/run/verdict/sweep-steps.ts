@@ -33,7 +33,7 @@ import { keepsGoing } from '../../core/model/mode-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { isUserScenario } from '../../core/model/scenarios.ts';
 import { repeatsSteps } from '../../core/model/sweep-tries.ts';
-import { breachTypes, crashImages, damageTypes, omissionCauses } from '../../core/model/sweep.ts';
+import { crashImages, omissionCauses } from '../../core/model/sweep.ts';
 import { boundSteps } from '../../core/promises/reads.ts';
 import type { Outline, StepCounts } from '../../judge/outline.ts';
 import { recordingOfBranch, skippedByOption } from '../plan/sweep-settings.ts';
@@ -189,10 +189,6 @@ function inconclusiveOutcome(
   lacksInvariant: boolean,
 ): Outcome | undefined {
   if (ended === undefined) return { outcome: 'cut-off' };
-  // These findings are violations unless an interruption or an overloaded host has weakened them to
-  // plain notes. The step has no violation, so that is what happened to any that it has.
-  const hasWeakened = (...types: string[]) =>
-    findings.some((finding) => types.includes(finding.type) && !isWarning(finding));
   const invariants = actionMarks(marks, 'invariant');
   // `once` is the check that each action took effect exactly once. An `unfinished` result might
   // have passed with more time.
@@ -201,22 +197,8 @@ function inconclusiveOutcome(
     findings.find(({ undecided }) => undecided)?.summary ?? false,
     ended.recoverySeconds === undefined && 'recovery was not confirmed',
     ended.isInspected !== true && 'once or an invariant gave no result',
-    hasWeakened(
-      'pool-shrunk',
-      'pool-starved',
-      'consumer-stopped',
-      'needs-peer-name',
-      'stale-address',
-      'members-differ',
-      'idle-in-transaction',
-      'stall',
-      'retry-storm',
-      'command-keeps-failing',
-      'requests-refused',
-      'unexpected-exit',
-      ...damageTypes,
-      ...breachTypes,
-    ) && 'the run was interrupted or the host overloaded',
+    marks.some(({ f }) => f === 'sweep-stalled') &&
+      'no client was served, but too few reached the nodes',
     (lacksInvariant || invariants.some(({ failure, unfinished }) => failure && !unfinished)) &&
       alreadyBroken,
     findings.some(({ type }) => type === uncheckedStep) &&

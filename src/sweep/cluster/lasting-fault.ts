@@ -45,7 +45,8 @@ export class LastingFault {
   }
 
   async end(): Promise<void> {
-    if (this.stepId !== undefined) await this.#controls.faults.stop(this.#owner!.leavesActive!);
+    const family = this.stepId === undefined ? undefined : this.#owner!.leavesActive!;
     this.#owner = undefined;
+    if (family !== undefined) await this.#controls.faults.stop(family);
   }
 }

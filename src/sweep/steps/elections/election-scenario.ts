@@ -125,9 +125,9 @@ async function onStage<Result>(
   if (stage === undefined) return new Unreached('the nodes agreed on no leader', { isFinal: true });
   await controls.load.hold();
   const seconds = controls.stopwatch();
-  const result = await play(stage).catch((error: unknown) => {
-    if (error instanceof Unreached) return error;
-    throw error;
+  const result = await play(stage).catch(async (error: unknown) => {
+    if (!(error instanceof Unreached)) throw error;
+    return (await stage.outlastStall()) ? new Unreached(error.message, { isFinal: true }) : error;
   });
   await stage.clear();
   // A node that doubles its pause after each failed attempt, as ZooKeeper does, may stay away for

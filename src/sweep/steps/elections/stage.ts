@@ -45,6 +45,8 @@ export class Stage {
   readonly #scope: RoleMembers['scope'];
   readonly #active = new Set<'partition' | 'pause' | 'kill'>();
   #restarting: Promise<void> | undefined;
+  /** The groups of the last `connect`, while it delays some links. */
+  #delayedGroups: readonly NodeGroup[] | undefined;
 
   constructor(controls: StepControls, role: RoleNodes, members: RoleMembers, first: NodeStatus) {
     this.controls = controls;
@@ -78,11 +80,13 @@ export class Stage {
       delayed: delays?.links.map(linkName) ?? [],
       delayMs: Math.round(1000 * (delays?.seconds ?? 0)),
     };
+    this.#delayedGroups = wiring.delayed.length > 0 ? groups : undefined;
     const shape = wiring.cut.length > 0 ? 'chosen-links' : 'held-messages';
     await this.#start('partition', { shape, wiring, order: nodes });
   }
 
   async heal(): Promise<void> {
+    this.#delayedGroups = undefined;
     this.#active.delete('partition');
     await this.controls.faults.stop('partition');
   }
@@ -208,6 +212,17 @@ export class Stage {
       return result;
     };
     return (await bothOf(actAndCut(), elect()))[0];
+  }
+
+  /** After a move that failed: resolves with whether the connected nodes are stuck for good. */
+  async outlastStall(): Promise<boolean> {
+    const { controls, role } = this;
+    // No system owes an election over slow links.
+    if (this.#delayedGroups && controls.environment.isHeldTo('failover', role))
+      await this.connect(this.#delayedGroups).catch((error: unknown) => {
+        if (!(error instanceof Unreached)) throw error;
+      });
+    return (await controls.host.outlastStall?.()) === true;
   }
 
   /** Heals every fault, and lets the load go on. */

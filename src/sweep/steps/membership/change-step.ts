@@ -15,19 +15,32 @@ import { Unreached } from '../../unreached.ts';
 const listPollMs = 250;
 const writesWanted = 5;
 
-/** If that fails, the user's functions may be at fault, so it is an error and not a verdict. */
+/**
+ * If that fails on a cluster that serves its clients, the user's functions may be at fault, so it is
+ * an error and not a verdict.
+ */
 export async function restoreMembers(controls: StepControls): Promise<void> {
   const { driver } = controls;
   const { isHeld } = driver;
   // After a snapshot, a new member of etcd refuses requests until it has applied a further write.
   driver.isHeld = false;
   const { type, value } = await controls.faults.heal(memberChangeFamily);
+  const isExplained = type === 'ok' || controls.record.hasProblem === true;
+  const isServing = !isExplained && (await keepsServing(controls));
   driver.isHeld = isHeld;
-  if (type === 'ok' || controls.record.hasProblem) return;
+  if (isExplained) return;
+  const why = evidenceOf(value).why ?? 'the members could not be restored in time';
+  if (!isServing) return controls.notReached(why, { isFinal: true });
   throw environmentError(
-    evidenceOf(value).why ?? 'the members could not be restored in time',
+    why,
     `check membership.add and membership.disk, and the node's log; or --option sweep.skip=${memberChangeFamily}`,
   );
+}
+
+/** If not, the monitor of progress or the check of recovery reports the cluster. */
+async function keepsServing(controls: StepControls): Promise<boolean> {
+  if (await controls.host.outlastStall?.()) return false;
+  return controls.load.waitForWrites(1, controls.timings.recoverySecondsMax());
 }
 
 export class ChangeStep {
@@ -110,7 +123,7 @@ export class ChangeStep {
         type: 'members-differ',
         from: node,
         to: leader,
-        summary: `the nodes disagree about the members ${recoveryBoundSeconds} s after ${situation}: ${difference}`,
+        summary: `the nodes disagree about the members ${recoveryBoundSeconds} s after ${situation}: ${difference}${isCertain ? '' : '; no write was accepted meanwhile, which may be why'}`,
         isCertain,
         // A busy host does not excuse a node that responded throughout, and is in touch.
         othersServed: isCertain && (await this.roster.leaderAt(node)) === leader,

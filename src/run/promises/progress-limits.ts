@@ -1,0 +1,40 @@
+/** Derives from a run's promises how long its system may serve no client. */
+import type { ProgressLimits } from '../../../checkers/availability/progress-limits.ts';
+import { isReplicated } from '../../../nemeses/roles.ts';
+import { present } from '../../core/data/present.ts';
+import { hasFixedBound, patienceSeconds, type Plan } from '../../core/model/plan.ts';
+import { topologyOf } from '../../core/model/topology.ts';
+
+/** With one of these, every majority has all that was committed, and so can take over. */
+const majorityPatterns = new Set(['high-water-mark', 'quorum', 'consistent-core', 'paxos']);
+
+export function progressLimitsOf(plan: Plan): ProgressLimits {
+  const { stallSecondsMax = 0 } = plan.promises?.values ?? {};
+  const boundSeconds = hasFixedBound(plan) ? plan.recoveryBoundSeconds : patienceSeconds;
+  const healedSeconds = Math.max(boundSeconds, stallSecondsMax);
+  return {
+    healedSeconds,
+    timeoutSeconds: plan.operationTimeoutMs / 1000,
+    ...present({ failover: failoverOf(plan, healedSeconds) }),
+  };
+}
+
+/**
+ * A standby that lacks writes may rightly refuse to take over, as with Patroni or Redis Cluster. So
+ * this leaves out a role that another may promote, and what a product's manual says of one failover.
+ */
+function failoverOf(plan: Plan, secondsMin: number): ProgressLimits['failover'] {
+  const [role, ...others] = topologyOf(plan).roles.filter(({ job }) => !job);
+  if (plan.promises === undefined || !role || others.length > 0) return undefined;
+  const { failover, stallSecondsMax } = plan.promises.values;
+  if (failover === false || !isReplicated(role)) return undefined;
+  const promisedSeconds = failover === true ? patienceSeconds : (failover?.seconds ?? 0);
+  const seconds = Math.max(secondsMin, promisedSeconds);
+  const patterns = Object.values(plan.patternsByRole ?? {}).flat();
+  const usesMajorities = patterns.some((name) => majorityPatterns.has(name));
+  if (stallSecondsMax !== undefined || (failover && usesMajorities))
+    return { seconds, awayMax: role.nodes.length };
+  return failover && plan.promises.origins.failover !== 'product'
+    ? { seconds, awayMax: 1 }
+    : undefined;
+}
