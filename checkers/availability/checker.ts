@@ -10,10 +10,17 @@
 import { usageError } from '../../src/core/errors.ts';
 import type { CheckInput } from '../../src/core/seams/checker.ts';
 import { actionMarks } from '../../src/core/model/action-marks.ts';
+import type { Entry } from '../../src/core/history/entry.ts';
 import { marksIn } from '../../src/core/history/entry-columns.ts';
 import { eachOperation } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
-import { type CheckResult, combine, unknown, valid } from '../../src/core/findings/verdict.ts';
+import {
+  type CheckResult,
+  combine,
+  type Finding,
+  unknown,
+  valid,
+} from '../../src/core/findings/verdict.ts';
 import { share } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { blockedCallNotes } from './blocked-calls.ts';
@@ -87,13 +94,8 @@ function checkAvailability({ history, nodes }: CheckInput, limits?: ProgressLimi
       (isSweep ? undefined : longOutage(marks, history)) ??
       (recovery.kind === 'unproven' ? recovery.summary : undefined));
   const storms = isWorkloadBroken ? [] : retryStormsIn(marks, history);
-  const unrecovered = recovery.kind === 'not-recovered' ? [recovery.finding] : [];
-  const outages = newOutages(
-    limits ? outagesIn(marks, history, nodes, limits) : [],
-    [...storms, ...unrecovered, ...(stalls?.findings ?? [])],
-    marks,
-    history,
-  );
+  const all = limits ? outagesIn(marks, history, nodes, limits) : [];
+  const outages = newOutages(all, { recovery, stalls, storms }, marks, history);
   const liveness = livenessOf({
     // If nothing ever worked, the client is more likely at fault than the system.
     ...(nothingWorked || isWorkloadBroken ? {} : { recovery, stalls, outages, kept }),
@@ -105,12 +107,7 @@ function checkAvailability({ history, nodes }: CheckInput, limits?: ProgressLimi
   // Keys that fail in a system that hardly works add nothing to that reason.
   const keysDecide = vacuousReason === undefined || keys.verdict.verdict === 'invalid';
   const finalReads = failedFinalReads(marks, history);
-  const notes = [
-    ...failoverNotes(marks, nodes),
-    ...hungCallNotes(marks, history, nodes),
-    ...missedDatagramNotes(marks),
-    ...idleNotes(isSweep ? [] : faults.idle),
-  ];
+  const notes = [...faultNotes(marks, history, nodes), ...idleNotes(isSweep ? [] : faults.idle)];
   const requestNotes = [...brokenRequestNotes(marks, history, nodes), ...blockedCallNotes(marks)];
   // A note if the clients were refused after healing by followers, or for lack of stock.
   const refused = recovery.kind === 'recovered' && recovery.note ? [recovery.note] : [];
@@ -154,6 +151,16 @@ function checkAvailability({ history, nodes }: CheckInput, limits?: ProgressLimi
     figures: figuresOf(counts, faults),
   };
 }
+
+const faultNotes = (
+  marks: readonly Entry[],
+  history: CheckInput['history'],
+  nodes: readonly string[],
+): Finding[] => [
+  ...failoverNotes(marks, nodes),
+  ...hungCallNotes(marks, history, nodes),
+  ...missedDatagramNotes(marks),
+];
 
 const describeOutcomes = ({ ok, fail, info }: OutcomeCounts): string =>
   `${share(ok, ok + fail + info, 'operation')} succeeded, ${grouped(fail)} failed, ${grouped(info)} are unknown`;

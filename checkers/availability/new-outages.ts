@@ -4,16 +4,18 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { sweepMarks } from '../../src/core/history/sweep-spans.ts';
+import type { LivenessEvidence } from './liveness.ts';
 import { findingOfOutage, type Outage, overlap, type Span } from './outages.ts';
 
-/** `others` are the findings about stalls, retry storms and a failed recovery. */
 export function newOutages(
   outages: readonly Outage[],
-  others: readonly Finding[],
+  { recovery, stalls, storms = [] }: Pick<LivenessEvidence, 'recovery' | 'stalls' | 'storms'>,
   marks: readonly Entry[],
   history: HistoryEntries,
 ): Finding[] {
   if (outages.length === 0) return [];
+  const unrecovered = recovery?.kind === 'not-recovered' ? [recovery.finding] : [];
+  const others = [...storms, ...unrecovered, ...(stalls?.findings ?? [])];
   const spansOf = ({ details, entries }: Finding): Span[] => {
     const { fromNs, toNs } = fields(details);
     if (typeof fromNs === 'number' && typeof toNs === 'number') return [{ fromNs, toNs }];

@@ -61,7 +61,7 @@ function findingsOf(events: readonly Event[], limits = withFailover) {
       Object.assign(entry, { index, timeNs: second * 1e9 }),
     );
   const marks = marksIn({ entries });
-  return newOutages(outagesIn(marks, { entries }, nodes, limits), [], marks, { entries });
+  return newOutages(outagesIn(marks, { entries }, nodes, limits), {}, marks, { entries });
 }
 
 const outage = unserved([10, 30]);

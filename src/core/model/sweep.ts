@@ -198,7 +198,7 @@ export interface SweepMarks {
   'sweep-stopped': null;
   /** The step needs the proxies, so connections that the kernel had forwarded were reset. */
   'sweep-rerouted': { readonly connections: number };
-  /** The cluster served no client, although dsp kept its faults and its load for the whole limit. */
+  /** The cluster served no client, although dsp kept its faults and its load for long. */
   'sweep-stalled': null;
   'sweep-leftover': Leftover;
   /** The step's own faults have ended. Any that follow change the leader for its audit. */

@@ -8,7 +8,18 @@ import { topologyOf } from '../../core/model/topology.ts';
 /** With one of these, every majority has all that was committed, and so can take over. */
 const majorityPatterns = new Set(['high-water-mark', 'quorum', 'consistent-core', 'paxos']);
 
-export function progressLimitsOf(plan: Plan): ProgressLimits {
+type Settings = Pick<
+  Plan,
+  | 'nodes'
+  | 'roles'
+  | 'promises'
+  | 'patternsByRole'
+  | 'given'
+  | 'recoveryBoundSeconds'
+  | 'operationTimeoutMs'
+>;
+
+export function progressLimitsOf(plan: Settings): ProgressLimits {
   const { stallSecondsMax = 0 } = plan.promises?.values ?? {};
   const boundSeconds = hasFixedBound(plan) ? plan.recoveryBoundSeconds : patienceSeconds;
   const healedSeconds = Math.max(boundSeconds, stallSecondsMax);
@@ -21,15 +32,16 @@ export function progressLimitsOf(plan: Plan): ProgressLimits {
 
 /**
  * A standby that lacks writes may rightly refuse to take over, as with Patroni or Redis Cluster. So
- * this leaves out a role that another may promote, and what a product's manual says of one failover.
+ * this leaves out a role that another may promote, and a failover that only a manual promises.
  */
-function failoverOf(plan: Plan, secondsMin: number): ProgressLimits['failover'] {
+function failoverOf(plan: Settings, secondsMin: number): ProgressLimits['failover'] {
   const [role, ...others] = topologyOf(plan).roles.filter(({ job }) => !job);
   if (plan.promises === undefined || !role || others.length > 0) return undefined;
   const { failover, stallSecondsMax } = plan.promises.values;
   if (failover === false || !isReplicated(role)) return undefined;
   const promisedSeconds = failover === true ? patienceSeconds : (failover?.seconds ?? 0);
-  const seconds = Math.max(secondsMin, promisedSeconds);
+  // A new leader gets as long again to accept a write.
+  const seconds = Math.max(secondsMin, 2 * promisedSeconds);
   const patterns = Object.values(plan.patternsByRole ?? {}).flat();
   const usesMajorities = patterns.some((name) => majorityPatterns.has(name));
   if (stallSecondsMax !== undefined || (failover && usesMajorities))

@@ -7,12 +7,18 @@ import { isResponse } from '../../../checkers/availability/error-classes.ts';
 import { isWrite, outageIn } from '../../../checkers/availability/outages.ts';
 import { type OwedService, ServiceDuty } from '../../../checkers/availability/owed-service.ts';
 import type { ProgressLimits } from '../../../checkers/availability/progress-limits.ts';
-import { type Entry, isClient } from '../../core/history/entry.ts';
+import { type Entry, isClient, isNemesis } from '../../core/history/entry.ts';
 import type { NodeId } from '../../core/model/ids.ts';
+import { nsPerSecond } from '../../core/time.ts';
 import type { StepControls } from '../controls.ts';
 
 /** `excused`: the faults demand no service. `unclear`: too few requests reached the nodes. */
 export type Progress = 'served' | 'excused' | 'stalled' | 'unclear';
+
+/** A wait for the whole recovery bound has its first and its last request somewhat within that. */
+const overdueShare = 0.8;
+/** A load that has only read for this long is not waiting for a write. */
+const readOnlySeconds = 10;
 
 export class ProgressWatch {
   readonly #controls: StepControls;
@@ -31,6 +37,16 @@ export class ProgressWatch {
     this.#limits = limits;
     this.#nodes = controls.environment.roles.flatMap(({ nodes }) => nodes);
     controls.environment.listeners.add((entry) => this.#note(entry));
+  }
+
+  /** The load has run unserved under the present faults for as long as a script's usual wait. */
+  get isOverdue(): boolean {
+    const { driver, environment } = this.#controls;
+    const changed = this.#silence.findLastIndex(({ process }) => isNemesis(process));
+    const tries = this.#silence.slice(changed + 1).filter(({ process }) => isClient(process));
+    if (driver.isHeld || tries.length === 0) return false;
+    const seconds = (tries.at(-1)!.timeNs - tries[0]!.timeNs) / nsPerSecond;
+    return seconds >= overdueShare * environment.recoveryBoundSeconds;
   }
 
   /** What the cluster owes under the faults that are active now. */
@@ -60,7 +76,8 @@ export class ProgressWatch {
         if (await this.#controls.waitFor(isOver, timeoutSeconds))
           return isServed() ? 'served' : 'excused';
         if (this.#hasOutage()) return 'stalled';
-        if (this.#onlyReads()) return 'served';
+        const sinceNs = (this.#silence.at(-1)?.timeNs ?? 0) - readOnlySeconds * nsPerSecond;
+        if (seconds() > readOnlySeconds && this.#onlyReadsSince(sinceNs)) return 'served';
         if (seconds() > 2 * (owed.limitSeconds + timeoutSeconds)) return 'unclear';
         this.#spreadClients(owed.servers as readonly NodeId[], round++);
       }
@@ -90,10 +107,10 @@ export class ProgressWatch {
     return judge(entries.slice(lastRead + 1), 'operation') || judge(entries, 'write');
   }
 
-  /** Some workloads stop writing for a while. */
-  #onlyReads(): boolean {
-    const results = this.#silence.filter(({ process }) => isClient(process));
-    return results.some(isResponse) && !results.some(isWrite);
+  /** Whether reads were served and no write was tried since then, as when a workload drains. */
+  #onlyReadsSince(timeNs: number): boolean {
+    const recent = this.#silence.filter((each) => isClient(each.process) && each.timeNs > timeNs);
+    return recent.some(isResponse) && !recent.some(isWrite);
   }
 
   #duty(): ServiceDuty {

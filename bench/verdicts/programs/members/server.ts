@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { Value } from 'dsp-harness';
 import { type Reply, serve } from '../shared/serve.ts';
 import { Raft } from './raft.ts';
-import { self } from './settings.ts';
+import { bug, self } from './settings.ts';
 import { type Command, Storage } from './storage.ts';
 import { acceptPeers } from './transport.ts';
 
@@ -12,6 +12,7 @@ type Request = Omit<Command, 'id'> | { readonly change: 'add' | 'remove'; readon
 const storage = new Storage();
 const values = new Map<string, Value>();
 const waiting = new Map<string, Reply>();
+let isAwaitingMember = false;
 
 const raft = new Raft(storage, {
   apply({ id, key, value }) {
@@ -34,6 +35,10 @@ acceptPeers(server, (message) => raft.receive(message));
 
 function handle(request: Request, reply: Reply): void {
   if (raft.leader !== self) return reply(421, 'not the leader');
+  // The bug: requests wait until a new member has caught up, but only members are sent the log.
+  isAwaitingMember ||=
+    bug === 'add-blocks-requests' && 'change' in request && request.change === 'add';
+  if (isAwaitingMember) return reply(504, 'a new member is catching up');
   if ('change' in request) {
     const { change, member } = request;
     if (member === self || !raft.mayChangeMembers) return reply(409, 'cannot change members now');

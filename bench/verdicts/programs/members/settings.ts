@@ -4,6 +4,7 @@ export const bugs = [
   'keeps-truncated-change',
   'forgets-members',
   'counts-removed',
+  'add-blocks-requests',
 ] as const;
 
 export const bug = bugs.find((each) => each === process.env['BUG']);

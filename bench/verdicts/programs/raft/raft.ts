@@ -11,7 +11,7 @@ import {
   matchesPrevious,
   mayCommitByCount,
 } from './safety-rules.ts';
-import { bug, peers, readMode, self, takesSnapshots } from './settings.ts';
+import { bug, deposedWaitMs, peers, readMode, self, takesSnapshots } from './settings.ts';
 import type { Snapshot } from './snapshots.ts';
 import type { Command, Storage } from './storage.ts';
 import {
@@ -130,11 +130,17 @@ export class Raft {
   }
 
   #enterTerm(term: number, vote: string | null): void {
-    if (this.leader === self) this.#postponeElection();
+    if (this.leader === self) this.#stepDown();
     this.#storage.save({ term, vote });
     this.leader = undefined;
     this.#votes = undefined;
     this.#machine.termEnded();
+  }
+
+  #stepDown(): void {
+    this.#postponeElection();
+    // The bug: a leader has no election timer, and only a message from the next one starts it.
+    this.#electionAtMs += bug === 'deposed-never-stands' ? Infinity : deposedWaitMs;
   }
 
   #campaign(): void {

@@ -25,6 +25,7 @@ export const bugs = [
   'install-not-saved',
   'remembers-tail',
   'restless-after-restart',
+  'deposed-never-stands',
 ] as const;
 
 /** All are linearizable but `stale`, which reads any node's memory by design. */
@@ -36,6 +37,8 @@ export const self = NODE;
 export const peers = MEMBERS.split(',').filter((member) => member !== self);
 export const peerPort = Number(PEER_PORT);
 export const takesSnapshots = Boolean(process.env['SNAPSHOTS']);
+/** How much longer than its followers a deposed leader waits before it stands again. */
+export const deposedWaitMs = Number(process.env['DEPOSED_WAIT_MS'] ?? 0);
 export const bug = bugs.find((name) => name === BUG);
 const defaultReadMode = bug === 'lease-counts-ticks' ? 'lease' : 'leader';
 export const readMode = readModes.find((name) => name === READS) ?? defaultReadMode;

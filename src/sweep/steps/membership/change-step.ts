@@ -16,8 +16,8 @@ const listPollMs = 250;
 const writesWanted = 5;
 
 /**
- * If that fails on a cluster that serves its clients, the user's functions may be at fault, so it is
- * an error and not a verdict.
+ * If that fails on a cluster that serves its clients, the user's functions may be at fault, so it
+ * is an error and not a verdict.
  */
 export async function restoreMembers(controls: StepControls): Promise<void> {
   const { driver } = controls;

@@ -24,10 +24,11 @@ export async function runScenarioRounds(
     controls.crashWrites.reset();
     const miss = await new TracedScript(controls, scenario).run(context);
     context.load.usual();
+    const isStalled = miss !== undefined && (await controls.host.outlastStall?.()) === true;
     await context.cluster.heal();
     if (miss) misses.push(miss);
     const isInVain = misses.length === rounds && rounds >= vainRoundsMax;
-    if (rounds === repeat || miss?.isFinal || isInVain) break;
+    if (rounds === repeat || miss?.isFinal || isInVain || isStalled) break;
   } while (controls.faults.isAudited || (await controls.host.checkpoint('audit')));
   delete controls.record.missed;
   const reached = rounds - misses.length;

@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import type { PromiseOrigin, Promises } from '../../core/model/promises.ts';
+import { progressLimitsOf } from './progress-limits.ts';
+
+const limitsOf = (values: Promises, origin: PromiseOrigin = 'declared', others = {}) =>
+  progressLimitsOf({
+    nodes: 5,
+    recoveryBoundSeconds: 20,
+    operationTimeoutMs: 2000,
+    promises: { values, origins: { failover: origin } },
+    ...others,
+  });
+
+const byMajority = { patternsByRole: { '': ['high-water-mark'] } };
+
+test('a healed system gets 90 s, unless the user has set the bound or allows longer stalls', () => {
+  expect(limitsOf({})).toEqual({ healedSeconds: 90, timeoutSeconds: 2 });
+  expect(limitsOf({}, 'declared', { recoveryBoundSeconds: 5 }).healedSeconds).toBe(5);
+  expect(limitsOf({ stallSecondsMax: 120 }).healedSeconds).toBe(120);
+});
+
+test('a failover covers one node, and with majorities any minority', () => {
+  expect(limitsOf({ failover: { seconds: 60 } }).failover).toEqual({ seconds: 120, awayMax: 1 });
+  expect(limitsOf({ failover: true }, 'pattern', byMajority).failover?.awayMax).toBe(5);
+  expect(limitsOf({ stallSecondsMax: 4 }).failover).toEqual({ seconds: 90, awayMax: 5 });
+});
+
+test("nothing is owed without a node if only a product's manual promises a failover, or none", () => {
+  expect(limitsOf({ failover: true }, 'product').failover).toBeUndefined();
+  expect(limitsOf({ failover: false }, 'declared', byMajority).failover).toBeUndefined();
+});
