@@ -5,7 +5,7 @@
  */
 import { z } from 'zod';
 import { marksIn } from '../../src/core/history/entry-columns.ts';
-import { type Entry, type History, phaseProcess } from '../../src/core/history/entry.ts';
+import { type History, phaseProcess } from '../../src/core/history/entry.ts';
 import type { ExploreMarks } from '../../src/core/model/explore.ts';
 import { protocolNames } from '../../src/wire/protocols/registry.ts';
 import { intentNames } from '../../src/core/model/intent.ts';
@@ -24,11 +24,8 @@ const sampleCountMax = 10_000_000;
 /** The schema of each kind of mark, built on first use. */
 let schemas: Record<string, z.ZodType> | undefined;
 
-export const exploreMarksIn = (history: History): ExploreMark[] =>
-  exploreMarksAmong(marksIn(history));
-
-export function exploreMarksAmong(marks: readonly Entry[]): ExploreMark[] {
-  return marks
+export function exploreMarksIn(history: History): ExploreMark[] {
+  return marksIn(history)
     .filter(({ process, f }) => process === phaseProcess && f.startsWith('explore-'))
     .map(({ index, f, value }) =>
       (schemas ??= markSchemas())[f]?.safeParse(value).success

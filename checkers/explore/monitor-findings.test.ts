@@ -1,63 +1,67 @@
 import { expect, test } from 'vitest';
 import { type CheckResult, type Finding, invalid } from '../../src/core/findings/verdict.ts';
-import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
-import { withOneFindingPerTrialCrash } from './monitor-findings.ts';
+import { phaseProcess } from '../../src/core/history/entry.ts';
+import { inputOf } from '../input.fixture.ts';
+import { withOneFindingPerCause, withTrials } from './monitor-findings.ts';
 import { seen, single, trialOf } from './trials.fixture.ts';
 
 const start = single(() => []);
-const exit = ['node-exited', { node: 'api', how: 'exit code 1' }] as const;
-const trialWith = (crash?: string) =>
-  [
-    'explore-trial',
-    { ...trialOf(seen([500], [], crash ? { crash } : {})), isRepetition: false },
-  ] as const;
-const crashed = trialWith('api exited with exit code 1');
+const crash = 'api exited with exit code 1';
 
-const finding = (type: string, entries: number[], details?: object): Finding => ({
-  type,
-  kind: 'liveness',
-  summary: type,
-  entries,
-  details,
-});
 const check = (checker: string, findings: Finding[]): CheckResult => ({
   checker,
   verdict: invalid('liveness'),
   summary: '',
   findings,
 });
-const confirmed = finding('crash', [2], { subject: start.subject, comparison: {} });
+const confirmed: Finding = {
+  type: 'crash',
+  kind: 'liveness',
+  summary: 'crash',
+  entries: [2],
+  details: { subject: start.subject, comparison: {} },
+};
 
-/** Returns the result of the monitor, which has reported the exit at index 1. */
-function monitorAfter(trial: readonly [string, object], ofExplore: Finding[]): CheckResult {
-  const marks = [['explore-subject', start] as const, exit, trial].map(
-    ([f, value], index) => ({ index, timeNs: index, process: phaseProcess, f, value }) as Entry,
+/** Judges two trials, each after an exit. Returns the checks `explore` and `unexpected-exits`. */
+function judge(seenByTrials: object, ofExplore: Finding[], kind: Finding['kind'] = 'liveness') {
+  const exit = { f: 'node-exited', value: { node: 'api', how: 'exit code 1' } };
+  const value = { ...trialOf(seen([500], [], seenByTrials)), isRepetition: false };
+  const trial = { f: 'explore-trial', value };
+  const marks = [{ f: 'explore-subject', value: start }, exit, trial, exit, trial];
+  const input = inputOf(
+    marks.map((mark) => Object.assign({ process: phaseProcess, type: 'info' as const }, mark)),
   );
-  const exits = check('unexpected-exits', [finding('unexpected-exit', [1])]);
-  return withOneFindingPerTrialCrash([check('explore', ofExplore), exits], marks)[1]!;
+  const exits = [1, 3].map((index) => ({ type: 'exit', kind, summary: 'exit', entries: [index] }));
+  const monitor = withTrials(check('unexpected-exits', exits), input);
+  return withOneFindingPerCause([check('explore', ofExplore), monitor]);
 }
 
 test('a crash that a trial has reproduced is left to that trial', () => {
-  expect(monitorAfter(crashed, [confirmed])).toMatchObject({
-    verdict: { verdict: 'valid' },
-    findings: [],
-  });
+  expect(judge({ crash }, [confirmed])).toMatchObject([
+    { findings: [confirmed] },
+    { verdict: { verdict: 'valid' }, findings: [] },
+  ]);
 });
 
-test('a crash that has not recurred stays a violation, and names its trial', () => {
-  expect(monitorAfter(crashed, [])).toMatchObject({
-    verdict: { verdict: 'invalid' },
+test('a panic makes the crash of its trial a violation of safety', () => {
+  expect(judge({ crash }, [confirmed], 'safety')).toMatchObject([
+    { verdict: invalid('safety'), findings: [{ kind: 'safety' }] },
+    { findings: [] },
+  ]);
+});
+
+test('a crash that has not recurred is one violation, which names its trial', () => {
+  expect(judge({ crash }, [])[1]).toMatchObject({
+    verdict: invalid('liveness'),
     findings: [{ summary: expect.stringContaining('that was in a trial of a, after') }],
   });
 });
 
 test("a trial's crash does not stand for an exit between trials", () => {
-  expect(monitorAfter(trialWith(), [confirmed]).findings).toMatchObject([
-    { summary: 'unexpected-exit' },
-  ]);
+  expect(judge({}, [confirmed])[1]!.verdict).toEqual(invalid('liveness'));
 });
 
 test('a warning does not stand for a crash that no restart policy covers', () => {
   const covered: Finding = { ...confirmed, kind: 'note' };
-  expect(monitorAfter(crashed, [covered]).verdict.verdict).toBe('invalid');
+  expect(judge({ crash }, [covered])[1]!.verdict).toEqual(invalid('liveness'));
 });

@@ -10,7 +10,7 @@ import { withCircumstances } from './stories/circumstances.ts';
 import type { TimedCheck } from './request.ts';
 import { inRunTime } from './run-times.ts';
 import type { StoryInput } from './stories/story-input.ts';
-import { withTrialsOfLines } from '../../checkers/explore/monitor-findings.ts';
+import { withTrials } from '../../checkers/explore/monitor-findings.ts';
 import { withSteps } from './finding-steps.ts';
 import { failedCheck, noticeMs, outOfBudget } from './unfinished.ts';
 
@@ -66,7 +66,7 @@ async function checkWithin(
     }
     // Assigns each finding to its step or trial, if the run has those, and rewrites absolute
     // timestamps as times since the start of the run.
-    const assigned = withTrialsOfLines(withSteps(result, input), input);
+    const assigned = withTrials(withSteps(result, input), input);
     const timed = inRunTime(assigned, input.history.header.startedAt);
     // Explaining reads the wire log (the recorded traffic), which may exhaust the budget. So the
     // violation is reported first, and stands in any case.

@@ -113,12 +113,13 @@ describe.runIf(canRun)('rules', () => {
     expect(findingsOf(await explore('fixed', subjects, 0))).toEqual([]);
   });
 
-  test('reports a crash and a logged panic once each, with their trials', full, async () => {
-    const { findings } = await explore('broken', 'crash,panic', 1);
-    const violations = findings.filter(({ kind }) => kind !== 'note');
-    expect(violations.map(({ summary }) => summary).toSorted()).toEqual([
-      expect.stringMatching(/^a node crashed after .* exited with exit code 1/),
-      expect.stringMatching(/panic: runtime error.*; that was in a trial of panic, after /),
+  test.for([
+    ['crash', /^a node crashed after .* exited with exit code 1/],
+    ['panic', /panic: runtime error.*; that was in a trial of panic, after /],
+  ] as const)('reports a %s once, with its trial', full, async ([subject, summary]) => {
+    const { findings } = await explore('broken', subject, 1);
+    expect(findings.filter(({ kind }) => kind !== 'note')).toMatchObject([
+      { summary: expect.stringMatching(summary) },
     ]);
   });
 

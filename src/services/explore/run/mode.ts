@@ -2,7 +2,7 @@
  * The mode of `dsp explore`: trials of one or two requests, in each order and with each failure
  * (ADR 32). `src/services/explore/README.md` explains the explorer.
  */
-import { withOneFindingPerTrialCrash } from '../../../../checkers/explore/monitor-findings.ts';
+import { withOneFindingPerCause } from '../../../../checkers/explore/monitor-findings.ts';
 import { startDeadline } from './deadline.ts';
 import { explorationOf, withSubjectCommands } from './verdict.ts';
 import { exploreCommand, withOnlySubject } from './command.ts';
@@ -43,7 +43,7 @@ export const explorationMode: Mode = {
     // Recovery is judged trial by trial.
     generalCheckers: () => [],
     conclude: (_plan, outline, checks) => ({
-      checks: withOneFindingPerTrialCrash(checks, outline.marks),
+      checks: withOneFindingPerCause(checks),
       exploration: explorationOf(outline.marks),
     }),
     withCaseCommands: (plan, verdict) =>
