@@ -10,6 +10,7 @@ import {
   goFatalError,
   goPanic,
   javaException,
+  jvmError,
   loggedPanic,
   nodeException,
   pythonTraceback,
@@ -102,7 +103,7 @@ export const crashFormats: readonly CrashFormat[] = [
     begin: /^# A fatal error has been detected/,
     symptom: 'abort',
     casualty: 'process',
-    read: withNextLine(/^# +\w/),
+    read: jvmError,
   },
 
   // Python: threading, _thread, multiprocessing and gunicorn. A bare traceback may be handled.

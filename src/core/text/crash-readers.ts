@@ -39,7 +39,6 @@ export const withNextLine =
     return {
       length: index + 1,
       message: use === 'alone' ? next.trim() : `${first} ${next.trim()}`,
-      signal: /^# +(SIG[A-Z]+) /.exec(next)?.[1],
     };
   };
 
@@ -95,10 +94,21 @@ export const javaException: ReadCrash = (lines) => {
   };
 };
 
+export const jvmError: ReadCrash = (lines, before) => {
+  const reading = withNextLine(/^# +\w/)(lines, before)!;
+  const frame = indexWithin(lines, 12, /^# Problematic frame:/);
+  return {
+    ...reading,
+    signal: /# +(SIG[A-Z]+) /.exec(reading.message ?? '')?.[1],
+    culprit: frame === 0 ? undefined : /\] +([^\s(+]+)/.exec(lines[frame + 1] ?? '')?.[1],
+  };
+};
+
 const withRootCause = (thrown: string, root: string | undefined): string =>
   root === undefined ? thrown : `${thrown}, caused by ${root}`;
 
 const pythonException = /^(?:\w+\.)*[A-Z]\w*[a-z]\w*(?::|$)/;
+const foreignLinesMax = 5;
 const tracebackHeader = /^Traceback \(most recent call last\):/;
 
 /** Of chained exceptions, Python prints the root cause first. */
@@ -107,8 +117,15 @@ export const pythonTraceback: ReadCrash = (lines) => {
   if (!hasTraceback && !lines[0]!.startsWith('Exception ')) return undefined;
   const exceptions: string[] = [];
   let length = 1;
+  let foreignLines = 0;
   for (const [index, line] of lines.entries()) {
-    if (index === 0 || !pythonException.test(line)) continue;
+    if (index === 0 || /^(\s|$|Traceback |During handling of|The above exception)/.test(line))
+      continue;
+    if (!pythonException.test(line)) {
+      // Other threads write in between, but a traceback that a kill has cut off has no end.
+      if (++foreignLines > foreignLinesMax) break;
+      continue;
+    }
     exceptions.push(line);
     length = index + 1;
     if (!/^(During handling of|The above exception)/.test(lines[index + 2] ?? '')) break;
