@@ -10,6 +10,10 @@ export const unknownReasons: Readonly<Record<UnknownReason, readonly Meaning[]>>
   vacuous: [['too little happened', 'supply what the summary says was missing']],
   undecided: [
     ['the result depends on an unstated guarantee', 'set the option that the summary names'],
+    [
+      'there was harm, but dsp or the test may have caused it',
+      'remove the doubt that the summary names, or declare the harm acceptable',
+    ],
     ['the host was overloaded', 'lower `--concurrency` or `--rate`'],
     ["dsp's thread was blocked", 'remove synchronous calls such as `execSync` from the client'],
     ['clients timed out even without faults', 'raise `--operation-timeout-ms`'],
