@@ -72,7 +72,7 @@ export const checkerDescriptions: Readonly<Record<string, CheckerDescription>> =
   calm: { page: 'docs/reference/availability.md#a-calm-cluster' },
   'unexpected-exits': {
     ...errors,
-    what: 'no node exited unless a fault stopped it',
+    what: 'no node exited unless a fault stopped it or excuses the exit',
   },
   loops: {
     misses: 'crashes that are over two minutes apart, and elections over 30 seconds apart',
@@ -85,7 +85,7 @@ export const checkerDescriptions: Readonly<Record<string, CheckerDescription>> =
   'unhandled-errors': errors,
   'log-patterns': {
     ...errors,
-    what: 'no node logged a panic, fatal error, failed assertion, uncaught exception or sanitizer report',
+    what: 'no node logged a signal, panic, failed assertion, uncaught exception or sanitizer report',
   },
   assertions: { page: 'docs/guides/assertions.md' },
   commands: { page: 'docs/guides/command-load.md#the-verdict' },

@@ -41,7 +41,10 @@ serveRegisters({
     if (trait === 'crashes' && ++writes === 20) throw new Error('the 20th write');
     const line = Buffer.from(`${JSON.stringify(write)}\n`);
     // The bug: on a disk that fills up, a write stores what fits and reports no error.
-    if (fs.writeSync(file, line) < line.length && bug !== 'ignores-short-write') process.exit(1);
+    if (fs.writeSync(file, line) < line.length && bug !== 'ignores-short-write') {
+      console.error('short write');
+      process.exit(1);
+    }
     if (bug !== 'no-sync') fs.fsyncSync(file);
   },
 });
