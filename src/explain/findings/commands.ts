@@ -18,7 +18,7 @@ export const commandFindings: FindingGroup = {
       effect: 'liveness',
     },
     'requests-refused': {
-      what: 'Every node refused or ignored requests for the whole recovery bound, and the commands made no progress, whatever their exit status',
+      what: 'Every node that had to serve refused or ignored requests for as long as it may, and the commands made no progress, whatever their exit status',
       effect: 'liveness',
       page: 'docs/guides/command-load.md#progress',
     },

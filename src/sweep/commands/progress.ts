@@ -51,6 +51,10 @@ export class Progress {
     return this.signs.some(provesProgress);
   }
 
+  get showsAcceptedWrites(): boolean {
+    return this.signs.includes(signs.accepted);
+  }
+
   get showsPattern(): boolean {
     return this.signs.includes(signs.printed);
   }

@@ -32,6 +32,7 @@ import { measureCalm, requirePassed, runFirstCommand } from './calm.ts';
 import { commandCatalogue } from './catalogue.ts';
 import { runChecks } from './checks.ts';
 import { endQuietPeriods, isBriefFault, startBeforeFault, startWithFault } from './load-start.ts';
+import { OwedWrites } from './owed-writes.ts';
 import { CommandProblems } from './problems.ts';
 import { type Judging, Recovery } from './recovery.ts';
 import { type CommandHost, CommandSession } from './session.ts';
@@ -52,6 +53,7 @@ export class CommandSubject implements Subject, StepHost {
   readonly #run: ActiveRun;
   readonly #session: CommandSession;
   readonly #problems: CommandProblems;
+  readonly #owedWrites: OwedWrites;
   readonly #timelines: Timelines;
   /** Absent if the cluster has broken down in the calm step. */
   #judging: Judging | undefined;
@@ -65,6 +67,7 @@ export class CommandSubject implements Subject, StepHost {
     this.state = new SweepState(run, signal);
     this.#session = new CommandSession(run, this.controls, host);
     this.#problems = new CommandProblems(this.#session, this.state);
+    this.#owedWrites = new OwedWrites(run);
     this.#timelines = sweeps.getOrInsertComputed(run.memoryKey ?? {}, () => {
       const { commands } = host.settings;
       const [first] = this.controls.random.shuffle(commands.filter(({ kind }) => kind === 'first'));
@@ -101,7 +104,9 @@ export class CommandSubject implements Subject, StepHost {
   beforeHealing(family: string): Promise<void> | undefined {
     if (isBriefFault(this.#session, family) || this.#step?.kind === 'storm') return undefined;
     const seconds = Math.min(2 * this.#judging!.baseline.startSeconds, holdSeconds.max);
-    return this.controls.lastUntil(() => this.mustStop(), Math.max(holdSeconds.min, seconds));
+    return this.controls
+      .lastUntil(() => this.mustStop(), Math.max(holdSeconds.min, seconds))
+      .then(() => this.#owedWrites.outlast(this.#judging!));
   }
 
   async calm(): Promise<void> {
