@@ -1,6 +1,6 @@
 /** Reads from a history at which node and when each cause in the table of excuses was present. */
 import { fields } from '../../src/core/data/fields.ts';
-import { evidenceOf } from '../../src/core/faults/evidence.ts';
+import { evidenceOf, type FaultEvidence } from '../../src/core/faults/evidence.ts';
 import { type ExcusingCause, graceSecondsOf } from '../../src/core/faults/excuses.ts';
 import { nemesisTraitsOf } from '../../src/core/faults/nemesis-traits.ts';
 import { type Fault, faultTimeline } from '../../src/core/faults/timeline.ts';
@@ -65,10 +65,17 @@ function repairedNs({ start: { invoke }, healedNs }: Fault, steps: readonly Step
   return Math.max(healedNs, step?.toNs ?? healedNs);
 }
 
-/** The moment in which a fault kills the node with others, and a restart that leaves it dead. */
-function restart({ family, evidence, start, stop }: Fault, node: string): ExcusePeriod[] {
-  if (evidence.after?.[node] !== 'dead' || nemesisTraitsOf(family).excuse !== undefined) return [];
-  const killing = period('absent-peer', start.invoke.timeNs, start.completion?.timeNs ?? Infinity);
-  if (evidenceOf(stop?.completion?.value).after?.[node] !== 'dead') return [killing];
-  return [killing, period('failed-start', stop!.invoke.timeNs, stop!.completion!.timeNs)];
+/** The moment in which a fault kills the node with others, and a healing that leaves it dead. */
+function restart({ evidence, start, stop }: Fault, node: string): ExcusePeriod[] {
+  const during = (cause: ExcusingCause, { invoke, completion }: Fault['start']): ExcusePeriod =>
+    period(cause, invoke.timeNs, completion?.timeNs ?? Infinity);
+  const staysDead = stop !== undefined && isDeadIn(evidenceOf(stop.completion?.value), node);
+  return [
+    ...(isDeadIn(evidence, node) ? [during('absent-peer', start)] : []),
+    ...(staysDead ? [during('failed-start', stop)] : []),
+  ];
 }
+
+/** The reading of a disk has the node's state in a field. */
+const isDeadIn = ({ after }: FaultEvidence, node: string): boolean =>
+  (fields(after?.[node])['state'] ?? after?.[node]) === 'dead';

@@ -26,10 +26,14 @@ export class ExitExcuses {
     this.#freedNs.delete(node);
   }
 
-  covers(node: NodeId, crash: Crash): boolean {
+  /** `isStarting`: the process has been restarted, and was never ready. */
+  covers(node: NodeId, crash: Crash, isStarting: boolean): boolean {
+    const causes = this.#diskCauses(node);
     const sinceFreedNs = this.#clock.now() - (this.#freedNs.get(node) ?? -Infinity);
-    const wasFull = sinceFreedNs <= graceSecondsOf('full-disk') * nsPerSecond;
+    const wasFull =
+      causes.includes('full-disk') || sinceFreedNs <= graceSecondsOf('full-disk') * nsPerSecond;
     if (wasFull && isExcusedBy('full-disk', crash)) return true;
-    return this.#diskCauses(node).some((cause) => isExcusedBy(cause, crash));
+    if (wasFull && isStarting && isExcusedBy('failed-start', crash)) return true;
+    return causes.some((cause) => isExcusedBy(cause, crash));
   }
 }

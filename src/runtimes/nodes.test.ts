@@ -263,6 +263,22 @@ describe('the exit of a node', () => {
     expect(reported).toEqual([n2, n3]);
   });
 
+  test('needs no words about the disk if the node refuses to start on a full one', async () => {
+    let responds = true;
+    const stage = openStage(async () => responds);
+    await using nodes = nodesOn(stage, {}, { diskCauses: () => ['full-disk'] });
+    const reported: NodeId[] = [];
+    await nodes.startAll(never);
+    nodes.onUnexpectedExit((node) => reported.push(node));
+    responds = false;
+    const restarting = [n1, n2].map((node) => nodes.restart(node));
+    await vi.waitUntil(() => stage.launched.length === 5);
+    exitWith(stage.launched[3]!, 'exit code 1', 'the log cannot be repaired');
+    exitWith(stage.launched[4]!, 'SIGSEGV', '');
+    await Promise.all(restarting);
+    expect(reported).toEqual([n2]);
+  });
+
   test('is reported after the next start, even if it names a full disk', async () => {
     const stage = openStage();
     await using nodes = nodesOn(stage);

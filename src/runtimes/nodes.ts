@@ -130,7 +130,7 @@ export function launchedNodes(
     void started.ended.then((status) => {
       if (expectedExits.has(started) || status === notLaunched) return;
       const { error, crash } = readExit(status, outputsOf(started, folder, before, crashBytesMax));
-      if (excuses.covers(node, crash)) return;
+      if (excuses.covers(node, crash, startingUp.has(started))) return;
       heldExits.reportOrHold(node, crash, () => {
         if (exits.exited(node, status, error)) void exits.tryRestart(node, restart(node, started));
       });
@@ -155,7 +155,7 @@ export function launchedNodes(
     const onExit = (failed: RunningNode, status: string): void => {
       if (status === notLaunched || !exits.services.includes(node)) return;
       const { error, crash } = readExit(status, startupOf(node, failed).output());
-      if (!excuses.covers(node, crash)) exits.relaunched(node, status, error);
+      if (!excuses.covers(node, crash, true)) exits.relaunched(node, status, error);
     };
     const policy = exits.policyOf(node) && { crashed, delayMs: exits.delayMsOf(node) };
     const launchUntilReady = () =>

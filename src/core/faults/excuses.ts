@@ -54,7 +54,10 @@ const excuses = {
    * maps its pages follows a flipped pointer.
    */
   damage: { symptoms: [...givingUp, 'assertion', 'bus-error', 'memory-fault'] },
-  /** During a start without its peers or dependencies, which dsp repeats. */
+  /**
+   * During a start that dsp repeats: without its peers or dependencies, or on a full disk. There
+   * etcd says only that its log "cannot be repaired".
+   */
   'failed-start': { symptoms: givingUp, needsExit: true },
   /** While dsp starts or kills several nodes, which it cannot do in the same instant. */
   'absent-peer': { symptoms: givingUp, naming: absentPeer, needsExit: true },

@@ -47,9 +47,9 @@ export const goPanic: ReadCrash = (lines) => {
   const stack = indexWithin(lines, 30, /^goroutine \d+ |^runtime stack:|^panic: /);
   if (stack === 0 || lines[stack]!.startsWith('panic: ')) return { length: 1 };
   const causes = lines.slice(1, stack).filter((line) => line !== '');
-  // A deferred function may panic too. The first panic is the cause.
-  const isNested = causes.some((line) => /^\s+panic: /.test(line));
-  const signal = isNested ? undefined : /^\[signal (SIG[A-Z]+)/m.exec(causes.join('\n'))?.[1];
+  // A nil pointer is a panic of the language, like Java's exception, although it names SIGSEGV.
+  const isFault = !lines[0]!.startsWith('panic: ');
+  const signal = isFault ? /^\[signal (SIG[A-Z]+)/m.exec(causes.join('\n'))?.[1] : undefined;
   const isGeneric = signal !== undefined || lines[0]!.includes('runtime error: ');
   const culprit = isGeneric ? goCulprit(lines.slice(stack + 1)) : undefined;
   return { length: stack + 1, causes, signal, culprit, endsProcess: true };

@@ -23,7 +23,7 @@ describe('the recorded crash of a real program', () => {
     ['erlang-process', 'exception', 'badmatch'],
     ['etcd-db-zap', 'panic', 'invalid database'],
     ['go-dead', 'panic', 'deadlock'],
-    ['go-nil', 'memory-fault', 'nil pointer'],
+    ['go-nil', 'panic', 'nil pointer'],
     ['java-assert', 'assertion', 'negative balance'],
     ['java-cause', 'exception', 'apply failed, caused by java.io.IOException: bad record'],
     ['java-segfault', 'memory-fault', 'SIGSEGV'],
