@@ -78,7 +78,7 @@ function findingOf(loop: Loop, marks: readonly Entry[], options: LoopOptions): F
   if (loop.type === 'restart-loop') {
     const { node, title, cause } = describeExit(last);
     const summary = `node ${node} crashed and was restarted ${often}: ${cause}`;
-    return { type: loop.type, title, formerTitles: [role], summary, ...common };
+    return { type: loop.type, title: `${role}: ${title}`, summary, ...common };
   }
   const what =
     loop.type === 'election-loop'

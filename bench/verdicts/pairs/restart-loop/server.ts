@@ -2,7 +2,7 @@
 import { openJournal } from '../../programs/shared/journal.ts';
 import { serveRegisters, type Write } from '../../programs/shared/registers.ts';
 
-const crashAfterMs = 800;
+const crashAfterMs = Number(process.env['CRASH_AFTER_MS']);
 
 const starts = openJournal<'start'>('starts');
 const earlierStarts = starts.records.length;

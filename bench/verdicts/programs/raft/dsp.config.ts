@@ -53,7 +53,7 @@ const raft = defineSystem({
     reads: { description: 'which nodes serve reads [leader]', values: readModes },
     clients: {
       description: 'whether a refused client lets dsp move it, asks all nodes, or stays [follow]',
-      values: ['follow', 'search', 'stay', 'plain'],
+      values: ['follow', 'search', 'stay', 'plain', 'probe'],
     },
     'deposed-wait-ms': 'how much longer a deposed leader waits before it stands again [0]',
     'boot-seconds': 'how long a node takes to start [0]',
@@ -92,7 +92,12 @@ const raft = defineSystem({
   }),
   ...(DURABILITY && { promises: { durability: DURABILITY as Promises['durability'] & string } }),
   offers: ['get', 'put'],
-  connect(home, { options: { clients = 'follow' }, nodes }) {
+  async connect(home, { options: { clients = 'follow' }, nodes }) {
+    // Follows too, and fails to connect to a dead node in the words of ioredis.
+    if (clients === 'probe')
+      await fetch(`http://${home.host}:${home.port}/`, { method: 'HEAD' }).catch(() => {
+        throw new Error('Connection is closed.');
+      });
     const addresses = clients === 'search' ? [home, ...Object.values(nodes)] : [home];
     const call = async (request: object, signal: AbortSignal): Promise<Value> => {
       for (const address of addresses) {
@@ -104,7 +109,7 @@ const raft = defineSystem({
       }
       // Stays too, and passes the refusal on as a new user's client would.
       if (clients === 'plain') throw new Error('node is not the leader');
-      throw new SessionError(clients === 'follow' ? 'not-leader' : 'no-leader');
+      throw new SessionError(['follow', 'probe'].includes(clients) ? 'not-leader' : 'no-leader');
     };
     return {
       get: (key, signal) => call({ key }, signal),

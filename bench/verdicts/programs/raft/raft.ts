@@ -43,6 +43,7 @@ const electionMsMin = 700;
 const batchLengthMax = 64;
 /** Shorter than `electionMsMin`, for which a follower supports no other candidate. */
 const leaseMs = 500;
+const tenureMs = 3000;
 const snapshotInterval = 100;
 /** A follower that lacks older entries than these before the snapshot is sent that. */
 const trailingEntries = 80;
@@ -169,6 +170,13 @@ export class Raft {
       this.#followers.set(peer, { nextIndex: log.length, matchIndex: 0, leaseEndMs: 0 });
     console.log(`${self} leads term ${term}`);
     this.#propose(undefined);
+    // The bug: from the third term on, a timer that is never renewed deposes every leader.
+    if (bug === 'resigns-later' && term > 2) setTimeout(() => this.#resign(term), tenureMs);
+  }
+
+  #resign(ledTerm: number): void {
+    const { term, vote } = this.#storage;
+    if (term === ledTerm) this.#enterTerm(term, vote);
   }
 
   #propose(command: Command | undefined): void {

@@ -26,6 +26,7 @@ export const bugs = [
   'remembers-tail',
   'restless-after-restart',
   'deposed-never-stands',
+  'resigns-later',
 ] as const;
 
 /** All are linearizable but `stale`, which reads any node's memory by design. */
