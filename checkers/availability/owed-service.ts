@@ -8,6 +8,11 @@
  * that declares `stallSecondsMax`.
  */
 import { fields } from '../../src/core/data/fields.ts';
+import {
+  type ClockSetback,
+  clockSetbacksOf,
+  lateSecondsAt,
+} from '../../src/core/faults/clock-setbacks.ts';
 import { nemesisTraitsOf } from '../../src/core/faults/nemesis-traits.ts';
 import type { Fault } from '../../src/core/faults/timeline.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
@@ -41,6 +46,7 @@ export class ServiceDuty {
   readonly #conditions: readonly Condition[];
   readonly #roles: readonly RecordedRole[];
   readonly #limits: ProgressLimits;
+  readonly #setbacks: readonly ClockSetback[];
 
   /** `marks` are the entries of nemeses and phases. */
   constructor(marks: readonly Entry[], nodes: readonly string[], limits: ProgressLimits) {
@@ -53,6 +59,7 @@ export class ServiceDuty {
     ]);
     this.#roles = rolesIn(marks, nodes);
     this.#limits = limits;
+    this.#setbacks = clockSetbacksOf(impacts.flatMap(({ source }) => source ?? []));
   }
 
   /** The times at which `at` may change, in no order. */
@@ -80,7 +87,8 @@ export class ServiceDuty {
     const servers = this.#roles
       .flatMap((role) => (role.servesClients ? role.nodes : []))
       .filter((node) => nodes.includes(node));
-    const limitSeconds = away.length === 0 ? healedSeconds : failover!.seconds;
+    const usualSeconds = away.length === 0 ? healedSeconds : failover!.seconds;
+    const limitSeconds = usualSeconds + lateSecondsAt(this.#setbacks, timeNs);
     // A fault of a link that the working set does not include may still be on a request's path.
     const isExplained = faults.length === 0 || away.length + removed.length > 0;
     return isExplained ? { nodes, servers, away, faults, limitSeconds } : undefined;

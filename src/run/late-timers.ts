@@ -3,11 +3,11 @@
  * went back, every deadline for a recovery is longer by that time. A system that is not affected
  * recovers as soon as ever, so this costs it nothing.
  */
-import { afterSetbacksNs, clockSetbacksOf } from '../core/faults/clock-setbacks.ts';
+import { clockSetbacksOf, lateSecondsAt } from '../core/faults/clock-setbacks.ts';
 import { faultTimeline } from '../core/faults/timeline.ts';
 import { type Entry, nemesisProcess } from '../core/history/entry.ts';
 import { hasFixedBound, patienceSeconds, type Plan } from '../core/model/plan.ts';
-import { type Clock, nsPerSecond } from '../core/time.ts';
+import type { Clock } from '../core/time.ts';
 
 export class LateTimers {
   readonly #clock: Clock;
@@ -26,9 +26,8 @@ export class LateTimers {
 
   /** For how many whole seconds from now a timer may still be late. */
   get seconds(): number {
-    const nowNs = this.#clock.now() - this.#originNs;
     const setbacks = clockSetbacksOf(faultTimeline(this.#entries));
-    return Math.ceil((afterSetbacksNs(setbacks, nowNs) - nowNs) / nsPerSecond);
+    return lateSecondsAt(setbacks, this.#clock.now() - this.#originNs);
   }
 
   /** The plan with the bound for phases that begin now. */

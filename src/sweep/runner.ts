@@ -16,6 +16,7 @@ import { nodesWithData } from '../run/disk-use.ts';
 import type { ActiveRun } from '../run/phases/active-run.ts';
 import type { StepControls } from './controls.ts';
 import { JobSteps } from './job-steps.ts';
+import { watchLateAttempt } from './late-attempt.ts';
 import { watchLoops } from './loops.ts';
 import { memoryOf } from './memory.ts';
 import { Outlook, workImpliedBy } from './outlook.ts';
@@ -178,8 +179,10 @@ export class SweepRunner {
     for (let attempt = 1; ; attempt++) {
       this.#marks = [];
       this.#controls.beginStep(attempt === 1 ? label : `${label}#${attempt}`, nemesesOf(step));
+      const missIfLate = watchLateAttempt(this.#controls);
       await this.#subject.provoke(step);
       const recovery = await this.#recover(step);
+      await missIfLate(recovery);
       await watchLoops(this.#run, this.#controls, this.#state);
       const isRetried = attempt < this.#attemptsOf(step) && this.#mayReachNextTime();
       if (!isRetried && this.#hasMissed()) rounds.noteMiss();

@@ -6,7 +6,7 @@
  * A clock goes back when a negative offset begins, and when a positive one ends.
  */
 import { fields } from '../data/fields.ts';
-import { nsPerMs } from '../time.ts';
+import { nsPerMs, nsPerSecond } from '../time.ts';
 import type { Fault } from './timeline.ts';
 
 export interface ClockSetback {
@@ -26,6 +26,10 @@ export const afterSetbacksNs = (setbacks: readonly ClockSetback[], timeNs: numbe
     (endNs, { fromNs, toNs }) => (fromNs <= timeNs ? Math.max(endNs, toNs) : endNs),
     timeNs,
   );
+
+/** For how many whole seconds from `timeNs` on a timer may still be late. */
+export const lateSecondsAt = (setbacks: readonly ClockSetback[], timeNs: number): number =>
+  Math.ceil((afterSetbacksNs(setbacks, timeNs) - timeNs) / nsPerSecond);
 
 function ofFault({ start, stop, healedNs }: Fault): ClockSetback[] {
   const { mode, offsetMs, rate } = fields(start.invoke.value);
