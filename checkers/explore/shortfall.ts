@@ -52,7 +52,7 @@ export function shortfallOf(evidence: TrialEvidence): TrialShortfall {
 /** The references show whether each call of a route makes a new object. */
 function leftEffects({ references }: ReferenceBaseline, run: MaskedObservation): LeftEffect[] {
   const callsByName = Map.groupBy(
-    [run, ...references.alone[0]!].flatMap((each) => [...effectiveCalls(each)]),
+    [run, ...references.alone[0]!].flatMap((each) => Array.from(effectiveCalls(each))),
     ([route, [call]]) => effectOfCall(route, call!).name,
   );
   return effectsOfRun(run).map((effect) => {
