@@ -5,7 +5,7 @@
  * it recognises, or nothing. `ruling(type, title, summary, caveat)` builds one, which is a
  * violation unless it has a caveat. `ruling.ts` describes the evidence.
  */
-import { isCoveredCrash, type Observation } from '../../src/core/model/explore.ts';
+import { coveredByPolicy, isCoveredCrash, type Observation } from '../../src/core/model/explore.ts';
 import { shortened } from '../../src/core/text/visible-text.ts';
 import { briefOf } from '../../src/wire/brief.ts';
 import {
@@ -46,10 +46,13 @@ export function findOutage(
   const { id, requests } = baseline.subject;
   const crash = run.crash ?? retry?.crash;
   if (crash !== undefined) {
-    const caveat = isCoveredCrash(crash) ? byDeclaration('its role allows that') : undefined;
+    const caveat = isCoveredCrash(crash)
+      ? byDeclaration('its restart policy covers this')
+      : undefined;
     // The title is the subject and not the message, so that one missing `catch` is one finding
     // although each kind of failure gives another message.
-    return ruling('crash', id, `a node crashed ${when}: ${shortened(crash, 200)}`, caveat);
+    const exit = shortened(crash.replace(coveredByPolicy, ''), 200);
+    return ruling('crash', id, `a node crashed ${when}: ${exit}`, caveat);
   }
   if (run.openTransaction && !baseline.expected.some((each) => each.openTransaction))
     return ruling('open-transaction', id, `${id} left a transaction open ${when}`);

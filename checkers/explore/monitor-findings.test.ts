@@ -65,3 +65,12 @@ test('a warning does not stand for a crash that no restart policy covers', () =>
   const covered: Finding = { ...confirmed, kind: 'note' };
   expect(judge({ crash }, [covered])[1]!.verdict).toEqual(invalid('liveness'));
 });
+
+test('a service that stays down because it exits at each start is one finding', () => {
+  const down: Finding = { type: 'not-restarted', kind: 'liveness', summary: 'down', entries: [] };
+  const loop = { ...down, type: 'crash-loop', summary: 'stale lock' };
+  const checks = withOneFindingPerCause([check('explore', [down]), check('loops', [loop])]);
+  expect(checks.flatMap(({ findings }) => findings)).toMatchObject([
+    { summary: 'down; stale lock' },
+  ]);
+});

@@ -100,10 +100,18 @@ export function withOneFindingPerCause(checks: readonly CheckResult[]): CheckRes
     all.some((each) => each.kind === 'safety' && reports(finding, each))
       ? { ...finding, kind: 'safety' }
       : finding;
+  // A service that stays down may keep exiting at its start, which is then the cause.
+  const isDown = all.some(({ type }) => type === 'not-restarted');
+  const loop = all.find(({ type, kind }) => isDown && type === 'crash-loop' && kind !== 'note');
+  const withCause = (finding: Finding): Finding =>
+    loop && finding.type === 'not-restarted'
+      ? { ...finding, summary: `${finding.summary}; ${loop.summary}` }
+      : finding;
   return checks.map((check) => {
-    if (check.checker === 'explore') return withFindings(check, check.findings.map(withGrade));
-    if (!check.findings.some(inTrialOf)) return check;
-    const kept = check.findings.filter((each) => !isReported(each));
+    if (check.checker === 'explore')
+      return withFindings(check, check.findings.map(withGrade).map(withCause));
+    if (!check.findings.some((each) => each === loop || inTrialOf(each))) return check;
+    const kept = check.findings.filter((each) => each !== loop && !isReported(each));
     const causes = Map.groupBy(kept, ({ kind, type, title }) => `${kind} ${type} ${title}`);
     const findings = Array.from(causes.values(), (same) => named(same.find(inTrialOf) ?? same[0]!));
     const summary = findings[0]?.summary ?? 'the trials report each exit of a node';
