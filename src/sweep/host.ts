@@ -24,6 +24,8 @@ export interface StepHost {
    * Resolves with whether the cluster is stuck. Absent if the load cannot show that.
    */
   outlastStall?(): Promise<boolean>;
+  /** Ends the script, and skips all that would judge this cluster any further. */
+  giveUpCluster?(): void;
   /** Written keys, as an audit would choose them; none if the workload cannot read them. */
   sampleKeys(): readonly Key[];
   /** Absent if the sweep learns no points. */

@@ -52,16 +52,18 @@ export const clusterSweepMode: Mode = {
 
 function clusterSweepLoadOf(run: ActiveRun): Load {
   const earlyEnds = new EarlyEnds(run);
+  let swept: ClusterSubject | undefined;
   return {
     includesRecovery: false,
     // A cluster that was cut off within a step has not had its time to recover.
-    hasStopped: () => earlyEnds.overdue.aborted,
+    hasStopped: () => earlyEnds.overdue.aborted || swept?.isGivenUp === true,
     ...(!run.isVirtual && { prepareRecovery: () => earlyEnds.prepareRecovery() }),
     async run() {
       const { until, mark } = beginLoad(run, { holdsStatements: run.actions !== undefined });
       using _timer = earlyEnds.watchTime();
       await untilAborted(AbortSignal.any([until, earlyEnds.overdue]), (signal) => {
         const subject = new ClusterSubject(run, signal);
+        swept = subject;
         earlyEnds.watchCrashes(subject.controls);
         padValuesAtDiskFaults(run);
         run.interpreter.markPhase('load', mark);

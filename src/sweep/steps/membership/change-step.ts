@@ -39,7 +39,11 @@ export async function restoreMembers(controls: StepControls): Promise<void> {
 
 /** If not, the monitor of progress or the check of recovery reports the cluster. */
 async function keepsServing(controls: StepControls): Promise<boolean> {
-  if (await controls.host.outlastStall?.()) return false;
+  if (await controls.host.outlastStall?.()) {
+    // If it came back to life, it would be blamed for the member that dsp has taken from it.
+    controls.host.giveUpCluster?.();
+    return false;
+  }
   return controls.load.waitForWrites(1, controls.timings.recoverySecondsMax());
 }
 
