@@ -140,8 +140,9 @@ export class Raft {
 
   #stepDown(): void {
     this.#postponeElection();
-    // The bug: a leader has no election timer, and only a message from the next one starts it.
-    this.#electionAtMs += bug === 'deposed-never-stands' ? Infinity : deposedWaitMs;
+    // The bug: a leader's first commit cancels its timer, and only the next leader restarts it.
+    const hasTimer = bug !== 'deposed-never-stands' || !this.hasCommittedInTerm;
+    this.#electionAtMs += hasTimer ? deposedWaitMs : Infinity;
   }
 
   #campaign(): void {
