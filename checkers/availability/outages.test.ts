@@ -85,6 +85,12 @@ describe('a connected majority that serves nobody', () => {
     expect(findingsOf([...leaderCut, ...unserved([10, 18]), ...served([18, 30])])).toEqual([]);
   });
 
+  test('gets longer while a clock that went back may delay timers', () => {
+    const back = (offsetMs: number) => during('clock', [5, 6], {}, { mode: 'offset', offsetMs });
+    expect(findingsOf([...back(-20_000), ...leaderCut, ...outage])).toEqual([]);
+    expect(findingsOf([...back(-10_000), ...leaderCut, ...outage])).toHaveLength(1);
+  });
+
   test('passes without the promise of a failover', () => {
     expect(findingsOf([...leaderCut, ...outage], withoutFailover)).toEqual([]);
   });

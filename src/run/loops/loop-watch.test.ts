@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import {
   crash,
   election,
+  event,
   every,
   fault,
   runOf,
@@ -46,6 +47,17 @@ test('elections that go on during a wrong clock are watched until they are a loo
 test('a burst of elections is watched only until it pauses', async () => {
   const entries = [...fault('kill', 5, 6), ...every(1, [7, 14], election(true))];
   expect(await watchAt(10.2, entries)).toEqual({ violations: [], waited: 5.5 });
+});
+
+test('a second snapshot gets a brief look, even if a fault explains it', async () => {
+  const faults = [...fault('partition', 5, 10), ...fault('partition', 15, 20)];
+  const installs = (to: number): Timed[] => [
+    ...faults,
+    [11, event('snapshot-installed')],
+    ...every(1, [21, to], event('snapshot-installed')),
+  ];
+  expect(await watchAt(21.5, installs(22))).toEqual({ violations: [], waited: 1.5 });
+  expect((await watchAt(21.5, installs(500))).violations).toEqual(['snapshot-loop']);
 });
 
 test('a single crash is watched for a while, and a slow loop until it is certain', async () => {

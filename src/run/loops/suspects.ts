@@ -45,6 +45,9 @@ const examinedMax = 100;
 /** Faults that are dense enough explain every crash, so the end of a run watches them anyway. */
 const atEnd = { crashesMin: 2, pauseSecondsMax: 30 };
 
+/** A replica that lives on snapshots may stall the next step, so it always gets a brief look. */
+const installsMin = 2;
+
 /** `clearedNs` has the time of the last watch of a series, by its key. */
 export function suspectsIn(
   evidence: readonly Entry[],
@@ -70,6 +73,8 @@ export function suspectsIn(
     };
     if (unexplainedOf(series, faults).filter(isNew).length >= suspicions[type].unexplainedMin)
       return suspectFor(loopLimits[type].gapSecondsMax);
+    if (type === 'snapshot-loop' && marks.filter(isNew).length >= installsMin)
+      return suspectFor(pause.secondsMin);
     const hasCrashedOften = type === 'restart-loop' && marks.length >= atEnd.crashesMin;
     return isEnd && hasCrashedOften ? suspectFor(atEnd.pauseSecondsMax) : [];
   });
