@@ -14,6 +14,7 @@ import { gradeOf, verdictOf } from '../src/core/findings/grades.ts';
 import type { Finding } from '../src/core/findings/verdict.ts';
 import { crashOfExit } from '../src/core/text/exit-crash.ts';
 import { counted } from './claims/shown.ts';
+import { crashedShutdowns } from './crashes/crashed-shutdowns.ts';
 import { type ExcusePeriod, excusePeriods } from './crashes/excuse-periods.ts';
 import { describeExit, exitOf, isCoveredExit, jobFinished, nodeExited } from './exit-marks.ts';
 
@@ -27,7 +28,8 @@ export const unexpectedExits: Checker = {
     const periodsOf = excusePeriods(allMarks);
     const findings = marks
       .filter((mark) => mark.f === nodeExited && !isCoveredExit(mark))
-      .map((mark) => withFullDisk(toFinding(mark), mark, periodsOf));
+      .map((mark) => withFullDisk(toFinding(mark), mark, periodsOf))
+      .concat(crashedShutdowns(allMarks, history.header.originNs, periodsOf));
     const covered = Map.groupBy(marks.filter(isCoveredExit).map(toFinding), ({ title }) => title);
     const loadIndex = marks.find(({ f }) => f === 'load')?.index ?? Infinity;
     const lateJobs = marks.filter(({ f, index }) => f === jobFinished && index > loadIndex);

@@ -38,7 +38,7 @@ const exit = (second: number, how: string, error?: string, outcome?: string): Ma
 async function judge(marks: readonly Mark[], outputs: Readonly<Record<number, string>>) {
   const entries = [mark(10, 'load'), ...marks]
     .toSorted((a, b) => a.timeNs - b.timeNs)
-    .map((each, index): Entry => ({ ...each, index }));
+    .map((each, index): Entry => Object.assign({ index }, each));
   const history = historyOf(entries);
   const until = (timeNs: number): string =>
     Object.entries(outputs)
@@ -127,6 +127,15 @@ describe('an exit', () => {
         formerTitles: expect.arrayContaining(['SIGSEGV: Redis _ crashed by signal: _']),
       },
     ]);
+  });
+
+  test.each([
+    ['SIGSEGV', 1],
+    ['SIGTERM', 0],
+    ['exit code 1', 0],
+  ])('with %s after the stop signal gives %i findings', async (how, count) => {
+    const shutdown = { how, signal: 'SIGTERM', atNs: 0, tookMs: 1, listenedMs: 0 };
+    expect(await judge(fault('restart', { shutdowns: { n1: shutdown } }), {})).toHaveLength(count);
   });
 
   test('does not hide another crash before it', async () => {

@@ -29,7 +29,8 @@ export function excusePeriods(marks: readonly Entry[]): (node: string) => Excuse
   const phases = marks.filter(({ process }) => process === phaseProcess);
   const timeOf = (phase: string) => phases.find(({ f }) => f === phase)?.timeNs;
   return (node) => [
-    ...faults.flatMap((fault) => [...periodOfFault(fault, node, steps), ...restart(fault, node)]),
+    ...faults.flatMap((fault) => periodOfFault(fault, node, steps)),
+    ...faults.flatMap((fault) => restart(fault, node)),
     ...phases
       .filter(({ f, value }) => f === startFailed && fields(value)['node'] === node)
       .map(({ timeNs }) => period('failed-start', timeNs - failedStartNsMax, timeNs)),

@@ -29,7 +29,7 @@ export const lineFinding = (
   details: { node, file, line, text },
 });
 
-export interface FindingList {
+interface FindingList {
   readonly kept: readonly Finding[];
   add(found: Finding): void;
 }

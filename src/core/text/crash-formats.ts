@@ -61,7 +61,7 @@ const signalText =
 const formatsWith = (
   traits: Omit<CrashFormat, 'begin'>,
   ...begins: readonly RegExp[]
-): CrashFormat[] => begins.map((begin) => ({ ...traits, begin }));
+): CrashFormat[] => Array.from(begins, (begin) => ({ ...traits, begin }));
 
 /** The first format that matches, and whose reader accepts the report, applies. */
 export const crashFormats: readonly CrashFormat[] = [

@@ -1,7 +1,7 @@
 /** Reads the crash reports that have several lines, to find their failed condition. */
 import { announcesCrash } from './log-message.ts';
 
-export interface CrashReading {
+interface CrashReading {
   /** How many lines the report has, as far as they could be mistaken for another report. */
   readonly length: number;
   /** What failed. Defaults to the first line. */
