@@ -149,6 +149,18 @@ describe('an exit', () => {
     ]);
   });
 
+  test('does not hide the crash of a child by the same signal', async () => {
+    const ofChild = recorded('redis-segfault').replace('debugCommand', 'saveSnapshot');
+    const findings = await judge([exit(50, 'SIGSEGV', 'Redis 7.0.15 crashed by signal: 11')], {
+      48: ofChild,
+      49: recorded('redis-segfault'),
+    });
+    expect(findings.map(({ title }) => title)).toEqual([
+      expect.stringMatching(/^SIGSEGV: .* in debugCommand$/),
+      expect.stringMatching(/^Redis .* in saveSnapshot$/),
+    ]);
+  });
+
   test('that a restart policy covers is one warning, which covers no dead thread', async () => {
     const thrown = "TypeError: Cannot read properties of undefined (reading 'size')";
     const findings = await judge([exit(50, 'exit code 1', thrown, 'restarted')], {

@@ -23,10 +23,13 @@ export function withOneFindingPerCrash(
     const mark = marks.find(({ index }) => index === exit.entries[0]);
     const reports = exit.type === 'unexpected-exit' && mark && reportsByExit.get(mark.index);
     if (!reports) return exit;
-    for (const report of reports) merged.add(report);
+    // An earlier report with the same signal may be that of a child, and so another crash.
+    const last = [...Map.groupBy(reports, fileOf).values()].map(lastOf);
+    for (const report of reports)
+      if (last.some(({ title }) => title === report.title)) merged.add(report);
     // A process may have logged a signal on one stream, and the condition on the other.
-    const report = reports.findLast(({ details }) => !fields(details)['isBareSignal']);
-    return withCondition(exit, mark, report ?? reports.at(-1)!);
+    const report = last.find(({ details }) => !fields(details)['isBareSignal']);
+    return withCondition(exit, mark, report ?? last[0]!);
   };
   const exitFindings = exits.findings.map(withReport);
   // `restarted-exit` warns of the exits that a restart policy has covered.
@@ -39,6 +42,12 @@ export function withOneFindingPerCrash(
     return hasChanged ? withFindings(logs, logFindings) : check;
   });
 }
+
+const fileOf = ({ details }: Finding): unknown => fields(details)['file'];
+const lineOf = ({ details }: Finding): number => Number(fields(details)['line']);
+
+const lastOf = (reports: readonly Finding[]): Finding =>
+  reports.reduce((a, b) => (lineOf(b) > lineOf(a) ? b : a));
 
 function withCondition(exit: Finding, mark: Entry, report: Finding): Finding {
   const { how } = exitOf(mark);
