@@ -3,6 +3,7 @@
  * recorded as marks which assertions and checks failed, and whether progress resumed after healing.
  */
 import { fields } from '../src/core/data/fields.ts';
+import { present } from '../src/core/data/present.ts';
 import { namesIn } from '../src/core/faults/fault-aim.ts';
 import { effectNotes, notTested } from '../src/core/findings/effect-notes.ts';
 import { gradeOf, verdictOf } from '../src/core/findings/grades.ts';
@@ -71,7 +72,7 @@ function commandFinding({ value, index, timeNs }: Entry): Finding {
     summary: String(summary),
     story: [...quoted, ...(log ? [`Its output is in the run's ${log}.`] : [])],
     entries: [index],
-    details: { fromNs, toNs: timeNs },
+    details: { fromNs, toNs: timeNs, ...present({ commandLog: log }) },
   };
 }
 

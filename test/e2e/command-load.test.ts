@@ -63,6 +63,7 @@ describe.runIf(hasNetworks)('a command as the load', () => {
     expect(readFileSync(join(latest(), 'report.html'), 'utf8')).not.toContain(
       '--scenario scenario.ts',
     );
+    expect(existsSync(join(latest(), /is in the run's (\S+)\./.exec(all)![1]!)), all).toBe(true);
     expect(all).not.toContain('dsp shrink');
     expect(await dsp(['shrink', latest(), '--command', 'template'])).toMatchObject({
       exitCode: 64,

@@ -47,6 +47,7 @@ export class Recovery {
   #unexplained: CommandResult | undefined;
   /** The nodes that have refused a request since the commands last made progress. */
   readonly #refusers = new Set<NodeId>();
+  #hasSilentNodes = false;
   readonly #onEarlyResult = (result: CommandResult): void => {
     this.#blame.noteDisturbed(result);
     if (result.failure !== undefined && !result.replies.hasMetFault) this.#early.push(result);
@@ -76,6 +77,7 @@ export class Recovery {
       await controls.wait(settlePollSeconds);
     } while (seconds() < boundSeconds && !state.has('crash'));
     if (state.has('crash')) return false;
+    this.#hasSilentNodes = unsettled !== undefined && unsettled.silent.length > 0;
     if (unsettled) interpreter.note(notSettled, unsettled);
     else host.quiet.isPostponed = false;
     return unsettled === undefined;
@@ -92,9 +94,9 @@ export class Recovery {
     await load.drain(isSettled ? hangSecondsOf(this.#judging) : 0);
     load.listeners.delete(this.#onEarlyResult);
     host.quiet.isPostponed = false;
-    if (state.has('crash')) return undefined;
-    for (const result of this.#early) this.#weigh(result);
     // A status that is missing leaves the verdict open, but commands that fail too decide it.
+    if (state.has('crash') || !(isSettled || this.#hasSilentNodes)) return undefined;
+    for (const result of this.#early) this.#weigh(result);
     const waited = await this.#untilProgress(isSettled ? controls.timings.recoverySecondsMax() : 0);
     if (waited === undefined || !isSettled) return undefined;
     this.#concludeRecovered();

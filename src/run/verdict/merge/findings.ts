@@ -25,7 +25,7 @@ export function numbered({ plan, verdict }: JudgedCluster, cluster: number): Jud
   };
   const ofFault = (fault: DiskFault): DiskFault => ({ ...fault, nodes: fault.nodes.map(ofDisk) });
   const ofFinding = ({ disks, ...finding }: Finding): Finding => ({
-    ...finding,
+    ...withLogOf(cluster, finding),
     cluster,
     ...(disks && { disks: { ...disks, faults: disks.faults.map(ofFault) } }),
   });
@@ -37,6 +37,14 @@ export function numbered({ plan, verdict }: JudgedCluster, cluster: number): Jud
   const isListed = ({ outcome }: StepResult) => outcome !== 'not-tried' || !isFurtherRound(plan);
   const sweep = (verdict.sweep ?? []).filter(isListed).map(ofStep);
   return { plan, verdict: { ...verdict, checks, findings, sweep } };
+}
+
+/** The story of a command's failure names the file that has its output. */
+function withLogOf(cluster: number, finding: Finding): Finding {
+  const log = fields(finding.details)['commandLog'];
+  if (typeof log !== 'string' || finding.story === undefined) return finding;
+  const path = join(clusterFolder('', cluster), log);
+  return { ...finding, story: finding.story.map((line) => line.replace(log, () => path)) };
 }
 
 /** `checks` are the merged ones, which have dropped some notes of the clusters and added others. */
