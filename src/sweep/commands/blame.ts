@@ -59,7 +59,8 @@ export class Blame {
     if (!this.#mayHaveLeftovers) return { type: 'command-keeps-failing', reason: '' };
     const health = outcome === 'served' ? 'serve its requests' : 'respond';
     const reply = conflict === undefined ? '' : ` (${shortened(conflict, 80)})`;
-    return undecided(`but the nodes ${health}${reply}; ${leftoverAdvice}`);
+    const loss = conflict === undefined ? 'unless it has seen a loss, ' : '';
+    return undecided(`but the nodes ${health}${reply}; ${loss}${leftoverAdvice}`);
   }
 
   /** For one that fails until the bound in `relapses` of `runs`, and failed in none of `calm`. */
