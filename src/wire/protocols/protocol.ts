@@ -80,6 +80,8 @@ export interface Protocol {
 
   /** Absent if dsp injects no errors into the protocol. */
   readonly errors?: ProtocolErrors;
+  /** Without it, no error shows whether the server works. */
+  readonly errorKinds?: ErrorKinds;
   /** Absent if `dsp explore` cannot restore the data of such a server. */
   readonly state?: ProtocolState;
 }
@@ -154,3 +156,12 @@ export interface ProtocolState {
   /** Imports the driver. Only `dsp explore` needs it, so other commands do not load it. */
   load(): Promise<StateDriver>;
 }
+
+/**
+ * An error about the data is `served`, or a `conflict` if what the request would create exists. A
+ * server that is unavailable has `refused`.
+ */
+export type ErrorKind = 'served' | 'conflict' | 'refused';
+
+/** The first pattern that matches the text of an error decides. */
+export type ErrorKinds = readonly (readonly [RegExp, ErrorKind])[];

@@ -3,6 +3,7 @@ import { Unreadable } from '../common/reader.ts';
 import type { Protocol } from '../protocol.ts';
 import { isRepeatable } from './call-identity.ts';
 import { classifyHttp } from './classify.ts';
+import { httpErrorKinds } from './error-kinds.ts';
 import { httpErrors } from './errors.ts';
 import { HttpReader } from './reader.ts';
 import { redactHttp } from './redaction.ts';
@@ -24,4 +25,5 @@ export const http: Protocol = {
   resembles: (text) => /^[A-Z]+ (\/|https?:)/.test(text),
   redact: redactHttp,
   errors: httpErrors,
+  errorKinds: httpErrorKinds,
 };

@@ -3,6 +3,7 @@ import { sqlProtocol } from '../common/sql-protocol.ts';
 import type { Protocol } from '../protocol.ts';
 import { mysqlDialect } from '../../../sql/mysql-dialect.ts';
 import { mysqlTables } from './contents.ts';
+import { mysqlErrorKinds } from './error-kinds.ts';
 import { mysqlErrors } from './errors.ts';
 import { MysqlReader } from './reader.ts';
 import { mysqlReplay } from './replay.ts';
@@ -26,6 +27,7 @@ export const mysql: Protocol = {
   // MySQL's drivers accept any certificate by default.
   isTlsTerminated: true,
   errors: mysqlErrors,
+  errorKinds: mysqlErrorKinds,
   replay: mysqlReplay,
   tableQueries: mysqlTables,
   state: {

@@ -3,6 +3,7 @@ import { sqlProtocol } from '../common/sql-protocol.ts';
 import type { Protocol } from '../protocol.ts';
 import { postgresDialect } from '../../../sql/postgres-dialect.ts';
 import { postgresTables } from './contents.ts';
+import { postgresErrorKinds } from './error-kinds.ts';
 import { postgresErrors } from './errors.ts';
 import { PostgresReader } from './reader.ts';
 import { postgresReplay } from './replay.ts';
@@ -25,6 +26,7 @@ export const postgres: Protocol = {
   resembles: () => true,
   driverPackage: 'pg',
   errors: postgresErrors,
+  errorKinds: postgresErrorKinds,
   replay: postgresReplay,
   tableQueries: postgresTables,
   state: {

@@ -2,6 +2,7 @@
 import type { Protocol } from '../protocol.ts';
 import { classifyCommand, classifyName, resemblesCommand } from './classify.ts';
 import { readEntries } from './contents.ts';
+import { redisErrorKinds } from './error-kinds.ts';
 import { redisErrors } from './errors.ts';
 import { leaseCommandOf } from './leases.ts';
 import { RedisReader } from './reader.ts';
@@ -23,6 +24,7 @@ export const redis: Protocol = {
   leaseCommandOf,
   redact: redactCommand,
   errors: redisErrors,
+  errorKinds: redisErrorKinds,
   readEntries,
   state: {
     defaultPort: 6379,
