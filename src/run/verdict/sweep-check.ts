@@ -181,14 +181,8 @@ function hangWarnings({ marks, steps }: Outline): Finding[] {
     if (timedOut === 0 || !instantFaults.has(fault) || ended?.recoverySeconds === undefined)
       return [];
     const summary = `in step ${id}, ${counted(timedOut, 'action')} got no response in time, although the fault delays nothing: a timeout may be missing`;
-    return {
-      type: 'no-response',
-      ...gradeOf({ harm: 'none' }),
-      summary,
-      title: id,
-      step: id,
-      entries: [],
-    };
+    const finding = { type: 'no-response', summary, title: id, step: id, entries: [] };
+    return Object.assign(finding, gradeOf({ harm: 'none' }));
   });
 }
 
