@@ -46,7 +46,11 @@ test.for<[Record<string, string>, RegExp, string?]>([
   [{ HELPER: 'finishes', RESTART: 'on-failure' }, /^valid$/, faults],
   [{ HELPER: 'finishes', RESTART: 'always' }, /^valid restarted-exit$/, faults],
   [{ HELPER: 'finishes:2', RESTART: 'always' }, /^valid restarted-exit$/, '--quiet-seconds 3'],
-  [{ HELPER: 'fails:2', RESTART: 'always' }, /^unknown .*restarted-exit$/, '--quiet-seconds 3'],
+  [
+    { HELPER: 'fails:2', RESTART: 'always' },
+    /^invalid restart-loop restarted-exit$/,
+    '--quiet-seconds 3',
+  ],
   [{ HELPER: 'finishes:4' }, /^valid late-job$/, faults],
   [{ HELPER: 'finishes:6' }, /^invalid unexpected-exit$/, '--nemesis lost-reply'],
   [{ API: 'migrates:40' }, /^valid$/, '--nemesis kill --option kill.target=api'],
