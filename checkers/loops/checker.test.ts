@@ -24,10 +24,9 @@ test('a later fault that ends a loop does not undo it', async () => {
 });
 
 test('crashes that stop within the bound are covered, however many faults they follow', async () => {
-  const bursts = [0, 30, 60, 90, 120].flatMap((at) => [
-    ...fault('kill', at + 4, at + 5),
-    ...every(1, [at + 6, at + 12], crash()),
-  ]);
+  const bursts = [0, 30, 60, 90, 120].flatMap((at) =>
+    fault('kill', at + 4, at + 5).concat(every(1, [at + 6, at + 12], crash())),
+  );
   expect(await judge(bursts)).toBe('valid');
   expect(await judge(bursts, { boundSeconds: 5 })).toBe('invalid (liveness) restart-loop');
 });

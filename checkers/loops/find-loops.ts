@@ -40,7 +40,8 @@ export function loopsIn(evidence: readonly Entry[], options: LoopOptions): Loop[
         .flatMap((stretch) => runsOf(series, stretch))
         .find((run) => isLoop(series, run, options) && !isUsual(series, run, all, stretches));
     if (marks === undefined) return [];
-    return { ...series, marks, isHarmful: isHarmful(series, marks, all, stretches) };
+    const { type, name, subject } = series;
+    return { type, name, subject, marks, isHarmful: isHarmful(series, marks, all, stretches) };
   });
 }
 

@@ -30,12 +30,13 @@ const ahead = { mode: 'offset', offsetMs: 60_000 };
 const nothing = { violations: [], waited: 0 };
 
 test('what each fault explains costs no wait', async () => {
-  const steps = [5, 15, 25].flatMap((at): Timed[] => [
-    ...fault('kill', at, at + 3),
-    [at + 1, election(true)],
-    [at + 2, crash()],
-    [at + 6, election(true)],
-  ]);
+  const steps = [5, 15, 25].flatMap((at) =>
+    fault('kill', at, at + 3).concat([
+      [at + 1, election(true)],
+      [at + 2, crash()],
+      [at + 6, election(true)],
+    ]),
+  );
   expect(await watchAt(35, steps)).toEqual(nothing);
 });
 
