@@ -9,14 +9,14 @@ import type { Pace, ServiceTimer } from '../../core/seams/statement-scheduler.ts
 import { nsPerMs } from '../../core/time.ts';
 import { keyOf } from '../../wire/scheduler/traffic-profile.ts';
 import { sqlWordsOf } from '../../wire/access.ts';
-import { type DatabaseSchema, footprintOf, statementAccess } from './footprint.ts';
+import { type DatabaseSchema, footprintOf, isComparedWrite, statementAccess } from './footprint.ts';
 import { mayFindWorkOf } from './timers.ts';
 import { isTrailing, quietMsByTrailing } from './trailing.ts';
 
 export interface BackgroundWork {
   /** The statements of each undisturbed execution, including the request's own. */
   readonly statements: readonly Statement[];
-  /** For each request, the calls and mails with which it changes something in another role. */
+  /** For each request, its writing calls and mails, and after a 202 its SQL writes too. */
   readonly calls: readonly (readonly Statement[])[];
   /** Present if some of the work is slow, so that a short wait after the response would miss it. */
   readonly pace: Pace | undefined;
@@ -76,9 +76,14 @@ export function describeWork(
   const idleTimers = timers.filter(
     (timer) => !finders.includes(timer) && mayFindWorkOf(timer, footprint, schema),
   );
+  // After a 202, a write may overtake the response, or come much later on a new connection.
+  const isDeferred = runs[0]!.replies[0]?.status === '202';
+  const mayBeUnawaited = (statement: Statement): boolean =>
+    isWritingCall(statement) ||
+    (isDeferred && isSql(statement.protocol) && isComparedWrite(statement, schema));
   return {
     statements,
-    calls: [statements.filter((each) => each.actor !== undefined && isWritingCall(each))],
+    calls: [statements.filter((each) => each.actor !== undefined && mayBeUnawaited(each))],
     pace: awaitedGapMs ? paceOf(runs, longestPeriodMs(finders), awaitedGapMs) : undefined,
     tableRoles: tableRolesOf(statements, polls, idleTimers, footprint.writes),
     idleTimers: idleTimers.filter(({ protocol }) => !isKeyValue(protocol)),

@@ -1,5 +1,6 @@
 /**
- * Waits for the calls and mails that a request starts without awaiting them.
+ * Waits for the calls and mails that a request starts without awaiting them, and for the
+ * writes of a request that gets the status 202.
  *
  * Silence cannot show that such a call will not come. A warm process sends it within a millisecond,
  * often before its response, but one that has just started first loads its HTTP client. The call

@@ -200,7 +200,9 @@ export class PreparedRequests {
   /** Gives the accepted requests time for the calls that their responses have not waited for. */
   async #awaitCalls(sent: readonly Actor[], replies: Observation['replies']): Promise<void> {
     const accepted = sent.filter((actor) => replies[actor]?.outcome === 'accepted');
-    await this.#lateCalls.awaitAll(accepted, this.#followsKill ? 'expected' : 'possible');
+    const isExpected =
+      this.#followsKill || (sent.length === 1 && replies[sent[0]!]?.status === '202');
+    await this.#lateCalls.awaitAll(accepted, isExpected ? 'expected' : 'possible');
   }
 
   async #awaitResumption(
