@@ -13,7 +13,7 @@ import { nsPerSecond } from '../../core/time.ts';
 import type { StepControls } from '../controls.ts';
 
 /** `excused`: the faults demand no service. `unclear`: too few requests reached the nodes. */
-export type Progress = 'served' | 'excused' | 'stalled' | 'unclear';
+type Progress = 'served' | 'excused' | 'stalled' | 'unclear';
 
 /** A wait for the whole recovery bound has its first and its last request somewhat within that. */
 const overdueShare = 0.8;
