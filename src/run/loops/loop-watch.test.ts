@@ -73,6 +73,11 @@ test('a crash loop that a clock has put off by going back is still found', async
   expect((await watchAt(22, entries)).violations).toEqual(['restart-loop']);
 });
 
+test('a jump of the clock explains no crash', async () => {
+  const entries = [...fault('clock', 7, 21, ahead), ...every(10, [21.5, 500], crash())];
+  expect((await watchAt(22, entries)).violations).toEqual(['restart-loop']);
+});
+
 test('the end of a run watches crashes that dense faults have all explained', async () => {
   const pauses = [5, 15, 25].flatMap((at) => fault('pause', at, at + 3));
   const entries = [...pauses, ...every(10, [6, 500], crash())];

@@ -84,7 +84,8 @@ function unexplainedOf({ type, marks }: Series, faults: readonly Fault[]): Entry
   const delayNs = suspicions[type].delaySecondsMax * nsPerSecond;
   const causes = faults.flatMap(({ family, start, stop, healedNs }) => {
     const fromNs = start.invoke.timeNs;
-    // A wrong clock takes nothing away from a node, so only its jumps are causes.
+    // A wrong clock takes nothing away from a node. Its jumps fire timers, but need crash nothing.
+    if (family === 'clock' && type === 'restart-loop') return [];
     const toNs = (family === 'clock' ? fromNs : healedNs) + delayNs;
     const healing = stop ? [{ fromNs: stop.invoke.timeNs, toNs: healedNs + delayNs }] : [];
     return [{ fromNs, toNs }, ...healing];
