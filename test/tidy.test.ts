@@ -203,6 +203,12 @@ const banned: readonly {
       /^src\/(cli|core\/time|run|sweep|services\/(sweep|explore\/run)|services\/actions\/requests\/(ambient-values|timing|requests\.medium\.test)|simulator\/.*(\.test|realm\/patches))|^nodes\/sdk\/host|^(test|bench)\//,
   },
   {
+    what: 'a warning that `gradeOf` has not made',
+    pattern: /\b(warning|undecided): true\b/,
+    in: /^(src|checkers)\//,
+    except: /^src\/(core\/findings\/grades|report\/findings)\.ts$|\.(test|fixture)\.ts$/,
+  },
+  {
     what: 'node code that bypasses Env',
     pattern:
       /\bDate\b|\bset(Timeout|Interval|Immediate)\b|'node:(?!zlib|util|assert|buffer)|\bprocess\./,

@@ -6,7 +6,8 @@ import { guarantees } from '../../checkers/session-guarantees/guarantees.ts';
 import { findingTypesInSource, productSource } from '../../test/support/finding-types.ts';
 import { effectNotes, intentNotes } from '../core/findings/effect-notes.ts';
 import { leftoverTypes } from '../core/model/sweep.ts';
-import { findings } from './findings/groups.ts';
+import { descriptionsIn } from './findings/description.ts';
+import { findingGroups, findings } from './findings/groups.ts';
 
 test('every type of finding in the source is described', () => {
   const ofOtherThings = new Set(['invoke', 'info', 'mmap', 'sysv']);
@@ -20,6 +21,14 @@ test('every type of finding in the source is described', () => {
     ...Object.values({ ...effectNotes, ...intentNotes }),
   ];
   expect([...written, ...listed].filter((type) => !findings.names.includes(type))).toEqual([]);
+});
+
+test('every kind of warning has its reason', () => {
+  const warnings = Object.values(findingGroups)
+    .flatMap(descriptionsIn)
+    .filter(([, { effect }]) => effect === 'warning');
+  expect(warnings.length).toBeGreaterThan(10);
+  expect(warnings.filter(([, { whyWarning }]) => !whyWarning).map(([type]) => type)).toEqual([]);
 });
 
 test('no finding is described that the source has dropped', () => {

@@ -2,8 +2,8 @@
  * The one rule that turns evidence into a grade.
  *
  * Harm that dsp has seen is a violation, unless the user has declared it acceptable. If dsp itself,
- * the host or the test may have caused it, the run is `unknown`. A warning is only for what shows no
- * harm, and `dsp explain` gives the reason for each kind.
+ * the host or the test may have caused it, the run is `unknown`. A warning is only for what shows
+ * no harm, and `dsp explain` gives the reason for each kind.
  */
 import {
   combine,

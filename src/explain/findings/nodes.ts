@@ -10,8 +10,6 @@ export const nodeFindings: FindingGroup = {
     'unexpected-exit': {
       what: 'A node exited although no fault stopped it or excuses the exit',
       effect: 'graded',
-      whyWarning:
-        'A node that exits on a full disk without a message may log to a file, so the run is `unknown`.',
     },
     'restarted-exit': {
       what: 'A service exited unexpectedly, and its restart policy brought it back',
