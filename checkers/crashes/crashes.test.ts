@@ -116,7 +116,7 @@ describe('an excuse', () => {
 });
 
 describe('an exit', () => {
-  test('and its report are one finding, which has the condition and its former title', async () => {
+  test('and its report are one finding, whose title has the condition', async () => {
     const banner = exit(50, 'SIGSEGV', 'Redis 6.0.0 crashed by signal: 11');
     const output = `${recorded('redis-assert')}# Redis 6.0.0 crashed by signal: 11`;
     expect(await judge([banner], { 49: output })).toMatchObject([
@@ -124,7 +124,6 @@ describe('an exit', () => {
         type: 'unexpected-exit',
         kind: 'safety',
         title: "SIGSEGV: debug.c:_ '_ == _' is not true",
-        formerTitles: expect.arrayContaining(['SIGSEGV: Redis _ crashed by signal: _']),
       },
     ]);
   });

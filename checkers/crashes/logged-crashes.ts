@@ -7,20 +7,18 @@
  */
 import { fields } from '../../src/core/data/fields.ts';
 import { isExcusedBy } from '../../src/core/faults/excuses.ts';
-import { titleFromSummary } from '../../src/core/findings/finding-title.ts';
 import { type Evidence, gradeOf } from '../../src/core/findings/grades.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import type { CheckInput, NodeLog } from '../../src/core/seams/checker.ts';
 import { type CrashReport, crashReportsIn } from '../../src/core/text/crash-reports.ts';
 import { explainsExit } from '../../src/core/text/exit-crash.ts';
-import { messageTitle } from '../../src/core/text/log-message.ts';
 import { rolesIn } from '../availability/roles.ts';
 import { mayHaveRefused } from '../caught-assertions.ts';
 import { exitOf, isCoveredExit, nodeExited, startFailed } from '../exit-marks.ts';
 import { excusePeriods, reportToExitNsMax } from './excuse-periods.ts';
 import { periodsOfLines } from './line-ranges.ts';
-import { lineFinding, shownLengthMax } from './line-finding.ts';
+import { lineFinding } from './line-finding.ts';
 
 /** What the history shows about one node. */
 interface NodeFacts {
@@ -117,13 +115,11 @@ function findingOf(
   const quoted = lineFinding(log, line, message, conditionLengthMax);
   const title = `${quoted.title}${culprit === undefined ? '' : ` in ${culprit}`}`;
   const position = `on line ${line} of ${log.file}`;
-  const formerTitles = formerTitlesOf(report, quoted.title).filter((each) => each !== title);
   return {
     ...quoted,
     ...gradeOf(evidence),
     type,
     title,
-    ...(formerTitles.length > 0 && { formerTitles }),
     ...(type === 'thread-exception' && {
       summary: `a thread of node ${log.node} had an uncaught exception, ${position}: ${quoted.title}`,
     }),
@@ -136,14 +132,4 @@ function findingOf(
       ...(exit && { exit: exit.index }),
     },
   };
-}
-
-/** `--known` files may list a crash by any line of its report, also in the summary's form. */
-function formerTitlesOf(report: CrashReport, title: string): string[] {
-  const { symptom, firstLine, message, culprit, explanation } = report;
-  const isQuotedWhole = message === firstLine && message.length <= shownLengthMax;
-  if (isQuotedWhole && culprit === undefined) return [];
-  const lines = symptom === 'abort' ? [firstLine] : explanation.slice(0, 6);
-  const fromSummary = titleFromSummary('log-pattern', `: ${firstLine.slice(0, shownLengthMax)}`);
-  return [...new Set([title, ...lines.map((line) => messageTitle(line)), fromSummary])];
 }

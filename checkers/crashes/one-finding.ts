@@ -4,7 +4,6 @@
  * condition as its title.
  */
 import { fields } from '../../src/core/data/fields.ts';
-import { titleFromSummary } from '../../src/core/findings/finding-title.ts';
 import { verdictOf } from '../../src/core/findings/grades.ts';
 import type { CheckResult, Finding } from '../../src/core/findings/verdict.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
@@ -53,13 +52,10 @@ function withCondition(exit: Finding, mark: Entry, report: Finding): Finding {
   const { how } = exitOf(mark);
   const error = fields(report.details)['message'];
   const { node, cause } = describeExit({ ...mark, value: { ...fields(mark.value), error } });
-  const title = `${how}: ${report.title}`;
-  const formerTitles = [exit.title!, titleFromSummary(exit.type, exit.summary)];
   return {
     ...exit,
     kind: report.kind === 'safety' ? report.kind : exit.kind,
-    title,
-    ...(title !== exit.title && { formerTitles }),
+    title: `${how}: ${report.title}`,
     summary: `node ${node} exited unexpectedly: ${cause}`,
   };
 }
