@@ -165,8 +165,8 @@ export function mayStandFor(line: string, { fingerprint }: FailureKind): boolean
   const [fault, ownFault] = [line, fingerprint].map((text) => faultSuffix.exec(text)?.[0]);
   const isOtherCause = fault !== undefined && ownFault !== undefined && fault !== ownFault;
   if (stateSuffix.test(line) || isOtherCause) return false;
-  const symptomOf = (text: string): string => withoutCause(text).split(' ').slice(2).join(' ');
-  const [broad, whole] = [symptomOf(line), symptomOf(fingerprint)];
+  const typeAndTitleIn = (text: string): string => withoutCause(text).split(' ').slice(2).join(' ');
+  const [broad, whole] = [typeAndTitleIn(line), typeAndTitleIn(fingerprint)];
   return whole === broad || whole.startsWith(`${broad} `) || whole.startsWith(`${broad}:`);
 }
 

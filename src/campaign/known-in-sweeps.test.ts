@@ -134,3 +134,12 @@ test('the line "contradiction" excuses no other kind of violation', async () => 
     ['stale read', 'impossible read'].map(lineOf),
   );
 });
+
+test('a split brain is printed beside another stale read', async () => {
+  const run = await judged([step('kill', staleRead('x')), step('member-change', staleRead('y'))]);
+  const [first, second] = run.findings;
+  const findings = [first!, { ...second!, clusterState: 'two-writers' as const }];
+  const plan = { ...sample.plan, options: { 'sweep.keep-going': 'true' } };
+  const lines = closingText({ ...sample, plan, verdict: { ...run, findings } }, plain);
+  expect(lines.join(' ')).toMatch(/also +in step member-change, stale read.*with +two +writers/);
+});

@@ -6,9 +6,8 @@
  */
 import type { FaultImpact } from '../../checkers/availability/disturbances.ts';
 import { isRead, operationKindOf } from '../../checkers/availability/kinds.ts';
-import { present } from '../core/data/present.ts';
 import { familyOfFault } from '../core/faults/fault-families.ts';
-import { signatureOf } from '../core/findings/finding-title.ts';
+import { symptomOf } from '../core/findings/finding-title.ts';
 import { firstWitnessOf } from '../core/findings/revealing-entry.ts';
 import type { CheckResult, ClusterState, Finding } from '../core/findings/verdict.ts';
 import { eachEntry } from '../core/history/entry-columns.ts';
@@ -44,20 +43,24 @@ const writerChangesMin = 4;
 const nearbyNs = nsPerSecond;
 const evidenceMax = 8;
 
+const splitBrain = 'Two nodes acknowledged writes independently of each other at that time.';
+
 export function withClusterStates(result: CheckResult, input: CheckInput): CheckResult {
   if (!result.findings.some(({ kind }) => kind === 'safety')) return result;
   const activity = activityIn(input);
   const violations = result.findings.filter(({ kind }) => kind === 'safety');
   const states = new Map<Finding, ClusterState | undefined>();
-  const alike = Map.groupBy(violations, (each) => `${each.step} ${signatureOf(each)}`);
+  const alike = Map.groupBy(violations, (each) => `${each.step} ${symptomOf(each)}`);
   for (const same of alike.values()) {
     const state = commonState(same.map((finding) => stateOf(finding, activity, input)));
     for (const finding of same) states.set(finding, state);
   }
-  const withState = (finding: Finding): Finding => ({
-    ...finding,
-    ...present({ clusterState: states.get(finding) }),
-  });
+  const withState = (finding: Finding): Finding => {
+    const clusterState = states.get(finding);
+    if (clusterState === undefined) return finding;
+    if (clusterState !== 'two-writers') return { ...finding, clusterState };
+    return { ...finding, clusterState, story: [splitBrain, ...(finding.story ?? [])] };
+  };
   return { ...result, findings: result.findings.map(withState) };
 }
 

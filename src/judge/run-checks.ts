@@ -78,7 +78,7 @@ async function checkWithin(
     // Adds the sentences below each headline, and notes about traffic that is missing from the wire
     // log.
     const { withClusterStates, withStories, withWireNotes } = await importExplanations();
-    return { result: withWireNotes(withStories(withClusterStates(located, input), input), input) };
+    return { result: withWireNotes(withClusterStates(withStories(located, input), input), input) };
   } catch (thrown) {
     if (isRefusedAllocation(thrown))
       return {

@@ -6,7 +6,7 @@
 import { placeholders } from '../text/secret-placeholder.ts';
 import type { Finding } from './verdict.ts';
 
-type TitleSource = Pick<Finding, 'type' | 'title' | 'scope' | 'summary'>;
+type TitleSource = Pick<Finding, 'type' | 'title' | 'scope' | 'summary' | 'clusterState'>;
 
 /** Empty if the type alone identifies the failure. */
 export const titleOf = ({ type, title, summary }: TitleSource): string =>
@@ -48,8 +48,12 @@ export const isLostWrite = ({ type, title }: TitleSource): boolean =>
 export const unclassified = 'contradiction';
 
 /** Equal for findings of the same type, title and scope. */
-export const signatureOf = (finding: TitleSource): string =>
+export const symptomOf = (finding: TitleSource): string =>
   `${finding.type} ${titleOf(finding)} ${finding.scope ?? ''}`.trimEnd();
+
+/** Equal for findings with the same symptom, in the same state of the cluster. */
+export const signatureOf = (finding: TitleSource): string =>
+  `${symptomOf(finding)} ${finding.clusterState ?? ''}`.trimEnd();
 
 /**
  * The first finding of each signature, and the earliest others as long as there are fewer than

@@ -4,6 +4,7 @@
  * (`src/cli/output.ts`).
  */
 import { isEffectNote, labelledEffectNotes, notTested } from '../../core/findings/effect-notes.ts';
+import { clusterStateTexts } from '../../core/findings/finding-cause.ts';
 import { isLostWrite, sampleFindings } from '../../core/findings/finding-title.ts';
 import { headlineLines } from '../../core/findings/headline-lines.ts';
 import { pointCountsText } from '../../core/findings/point-counts.ts';
@@ -142,8 +143,12 @@ export function otherViolationsOf({ plan, verdict }: JudgedRun): string[] {
   return sampleFindings(violations, 0)
     .slice(1)
     .filter((finding) => keepsGoing || isLostWrite(finding))
-    .map((finding) => withOccurrences(withoutFloods(finding.summary), finding));
+    .map((finding) => withOccurrences(withoutFloods(summaryWithState(finding)), finding));
 }
+
+/** Without its state, a second finding of one symptom would read like a repetition of the first. */
+const summaryWithState = ({ summary, clusterState }: Finding): string =>
+  clusterState === undefined ? summary : `${summary}, ${clusterStateTexts[clusterState]}`;
 
 const otherViolationsMax = 8;
 

@@ -1,6 +1,6 @@
 /** Gives each violation of a sweep the families of the faults that caused it. */
 import { faultFamiliesIn, isOfDisk } from '../../core/faults/fault-families.ts';
-import { signatureOf } from '../../core/findings/finding-title.ts';
+import { symptomOf } from '../../core/findings/finding-title.ts';
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import { stepSpans } from '../../core/history/sweep-spans.ts';
@@ -16,7 +16,7 @@ export function withFaultFamilies(
     .flatMap(({ findings }) => findings)
     .filter(({ kind }) => kind !== 'note');
   const alike = (finding: Finding): Finding[] =>
-    violations.filter((each) => signatureOf(each) === signatureOf(finding));
+    violations.filter((each) => symptomOf(each) === symptomOf(finding));
   const withFaults = (finding: Finding): Finding => {
     const { clusterState: _, ...plain } = finding;
     // A scope names the guilty request, which is narrower than a fault.
