@@ -10,7 +10,6 @@ import { withCircumstances } from './stories/circumstances.ts';
 import type { TimedCheck } from './request.ts';
 import { inRunTime } from './run-times.ts';
 import type { StoryInput } from './stories/story-input.ts';
-import { withTrials } from '../../checkers/explore/monitor-findings.ts';
 import { withSteps } from './finding-steps.ts';
 import { failedCheck, noticeMs, outOfBudget } from './unfinished.ts';
 
@@ -64,10 +63,9 @@ async function checkWithin(
       const { withTrialPictures } = await importExplanations();
       return { result: withTrialPictures(result, input) };
     }
-    // Assigns each finding to its step or trial, if the run has those, and rewrites absolute
+    // Assigns each finding to its step if the run tried one fault per step, and rewrites absolute
     // timestamps as times since the start of the run.
-    const assigned = withTrials(withSteps(result, input), input);
-    const timed = inRunTime(assigned, input.history.header.startedAt);
+    const timed = inRunTime(withSteps(result, input), input.history.header.startedAt);
     // Explaining reads the wire log (the recorded traffic), which may exhaust the budget. So the
     // violation is reported first, and stands in any case.
     if (input.wire && timed.verdict.verdict === 'invalid') onFound((soFar = timed));
@@ -75,10 +73,12 @@ async function checkWithin(
     const located = withCircumstances(timed, input);
     // A history without its run's folder has nothing else that could explain a finding.
     if (input.nodes.length === 0 && input.wire === undefined) return { result: located };
-    // Adds the sentences below each headline, and notes about traffic that is missing from the wire
-    // log.
-    const { withClusterStates, withStories, withWireNotes } = await importExplanations();
-    return { result: withWireNotes(withClusterStates(withStories(located, input), input), input) };
+    // Adds each finding's trial, story and state of the cluster, and notes about traffic that is
+    // missing from the wire log.
+    const { withClusterStates, withStories, withTrials, withWireNotes } =
+      await importExplanations();
+    const explained = withStories(withTrials(located, input), input);
+    return { result: withWireNotes(withClusterStates(explained, input), input) };
   } catch (thrown) {
     if (isRefusedAllocation(thrown))
       return {
