@@ -68,6 +68,16 @@ const outage = unserved([10, 30]);
 const leaderCut = during('partition', [10, 30], isolated('n1'));
 
 describe('a connected majority that serves nobody', () => {
+  test('is a violation only if the system must do without that node', () => {
+    const typesIf = (among: readonly string[]): string[] =>
+      findingsOf([...leaderCut, ...outage], {
+        ...withFailover,
+        failover: { seconds: 8, awayMax: 1, among },
+      }).map(({ type }) => type);
+    expect(typesIf(['n1'])).toEqual(['lasting-outage']);
+    expect(typesIf(['n2'])).toEqual([]);
+  });
+
   test('is a violation, with the nodes, the fault and the limit', () => {
     expect(findingsOf([...leaderCut, ...outage])).toMatchObject([
       {

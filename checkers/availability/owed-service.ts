@@ -84,6 +84,7 @@ export class ServiceDuty {
     if (!away.every((node) => isAway(node, nodes, sure))) return undefined;
     const { healedSeconds, failover } = this.#limits;
     if (away.length > (failover?.awayMax ?? 0)) return undefined;
+    if (away.some((node) => failover?.among?.includes(node) === false)) return undefined;
     const servers = this.#roles
       .flatMap((role) => (role.servesClients ? role.nodes : []))
       .filter((node) => nodes.includes(node));

@@ -10,6 +10,8 @@ export interface ProgressLimits {
     readonly seconds: number;
     /** How many may be away at once. */
     readonly awayMax: number;
+    /** The nodes that may be away. Defaults to all. */
+    readonly among?: readonly string[];
   };
   /** A client may need this long to give up on a node, and to try another. */
   readonly timeoutSeconds: number;
@@ -18,9 +20,9 @@ export interface ProgressLimits {
 /** Reads the option `progress` of the checker. */
 export function progressLimitsFrom(option: unknown): ProgressLimits {
   const { healedSeconds, timeoutSeconds, failover } = fields(option);
-  const { seconds, awayMax } = fields(failover);
+  const { seconds, awayMax, among = [] } = fields(failover);
   const numbers = [healedSeconds, timeoutSeconds, ...(failover ? [seconds, awayMax] : [])];
-  if (numbers.every((each) => typeof each === 'number' && each >= 0))
+  if (Array.isArray(among) && numbers.every((each) => typeof each === 'number' && each >= 0))
     return option as ProgressLimits;
   throw usageError('the option progress of the checker availability is invalid', 'leave it out');
 }

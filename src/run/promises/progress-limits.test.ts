@@ -29,3 +29,12 @@ test("nothing is owed without a node if only a product's manual promises a failo
   expect(limitsOf({ failover: true }, 'product').failover).toBeUndefined();
   expect(limitsOf({ failover: false }, 'declared', byMajority).failover).toBeUndefined();
 });
+
+test('among several roles, only one that decides by majorities may lose nodes', () => {
+  const role = { count: 3, listens: true, hasPeers: true, replicated: true, faults: true };
+  const roles = ['db', 'log'].map((name) => ({ ...role, name, servesClients: name === 'db' }));
+  const failoverWith = (patternsByRole: object) =>
+    limitsOf({ failover: true }, 'declared', { roles, patternsByRole }).failover;
+  expect(failoverWith({ db: ['leader-and-followers'] })).toBeUndefined();
+  expect(failoverWith({ log: ['quorum'] })?.among).toEqual(['log-1', 'log-2', 'log-3']);
+});

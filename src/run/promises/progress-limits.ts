@@ -8,6 +8,9 @@ import { topologyOf } from '../../core/model/topology.ts';
 /** With one of these, every majority has all that was committed, and so can take over. */
 const majorityPatterns = new Set(['high-water-mark', 'quorum', 'consistent-core', 'paxos']);
 
+const usesMajorities = (patterns: readonly string[] = []): boolean =>
+  patterns.some((name) => majorityPatterns.has(name));
+
 type Settings = Pick<
   Plan,
   | 'nodes'
@@ -35,17 +38,23 @@ export function progressLimitsOf(plan: Settings): ProgressLimits {
  * this leaves out a role that another may promote, and a failover that only a manual promises.
  */
 function failoverOf(plan: Settings, secondsMin: number): ProgressLimits['failover'] {
-  const [role, ...others] = topologyOf(plan).roles.filter(({ job }) => !job);
-  if (plan.promises === undefined || !role || others.length > 0) return undefined;
+  const roles = topologyOf(plan).roles.filter(({ job }) => !job);
+  if (plan.promises === undefined || !roles.some(isReplicated)) return undefined;
   const { failover, stallSecondsMax } = plan.promises.values;
-  if (failover === false || !isReplicated(role)) return undefined;
+  if (failover === false) return undefined;
   const promisedSeconds = failover === true ? patienceSeconds : (failover?.seconds ?? 0);
   // A new leader gets as long again to accept a write.
   const seconds = Math.max(secondsMin, 2 * promisedSeconds);
-  const patterns = Object.values(plan.patternsByRole ?? {}).flat();
-  const usesMajorities = patterns.some((name) => majorityPatterns.has(name));
-  if (stallSecondsMax !== undefined || (failover && usesMajorities))
-    return { seconds, awayMax: role.nodes.length };
+  const { patternsByRole = {} } = plan;
+  if (roles.length > 1) {
+    const among = roles
+      .filter((role) => isReplicated(role) && usesMajorities(patternsByRole[role.name]))
+      .flatMap(({ nodes }) => nodes);
+    return failover && among.length > 0 ? { seconds, awayMax: among.length, among } : undefined;
+  }
+  const byMajority = failover && usesMajorities(Object.values(patternsByRole).flat());
+  if (stallSecondsMax !== undefined || byMajority)
+    return { seconds, awayMax: roles[0]!.nodes.length };
   return failover && plan.promises.origins.failover !== 'product'
     ? { seconds, awayMax: 1 }
     : undefined;
