@@ -33,7 +33,8 @@ createServer((request, response) => {
   };
   if (isLoading && bug !== 'serves-while-loading') return reply(503, 'loading');
   if (request.method === 'GET') {
-    const isShort = isRestart && bug === 'short-lists' && lists++ % 2 === 1;
+    const isList = request.url === '/elements';
+    const isShort = isRestart && bug === 'short-lists' && isList && lists++ % 2 === 1;
     return reply(200, [...elements].slice(isShort ? 1 : 0));
   }
   if (isRestart && bug === 'read-only') return reply(503, 'read-only');
