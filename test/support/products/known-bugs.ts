@@ -1,5 +1,5 @@
 /** The bugs of the pinned products that a sweep can show. docs/internals/cases.md has causes. */
-import { exit, type KnownBug } from './unexplained.ts';
+import { exit, type KnownBug, type Symptom } from './unexplained.ts';
 
 const watchBug = (name: string, type: string, summary: RegExp): KnownBug => ({
   name,
@@ -23,6 +23,11 @@ const sentinel: readonly KnownBug[] = [
   },
 ];
 
+const staleRead: Symptom = {
+  type: 'not-linearizable',
+  summary: /\bstale read of key .* \(at (\S+)\)$/,
+};
+
 const zookeeper: readonly KnownBug[] = [
   {
     name: 'ZOOKEEPER-2332: a crash leaves a new log file empty',
@@ -38,12 +43,23 @@ const zookeeper: readonly KnownBug[] = [
   {
     name: 'a server replays a log with a hole, and serves what it has',
     symptoms: [
-      { type: 'not-linearizable', summary: /\bstale read of key .* \(at (\S+)\)$/ },
+      staleRead,
       { type: 'replica-states-agree', summary: /the data of (\S+) differed from that of (\S+):/ },
       { type: 'lost-write', summary: /\blost write of key / },
     ],
     // The main thread replays the log at a start.
     log: /^\[main\] ERROR .* First digest mismatch on txn/m,
+  },
+  {
+    name: 'a leader with such a hole sends its snapshot to a follower',
+    symptoms: [staleRead],
+    log: /Getting a snapshot from leader[^]*First digest mismatch on txn/,
+  },
+  {
+    name: 'a server appends to its log after a failed sync, and recovery stops at the gap',
+    symptoms: [{ type: 'not-linearizable', summary: /\blost write of key / }],
+    steps: /^fail-sync:/,
+    log: /Severe unrecoverable error, from thread : SyncThread.*\n.*Input\/output error/,
   },
 ];
 
