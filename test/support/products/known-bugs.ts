@@ -10,6 +10,8 @@ const etcd: readonly KnownBug[] = [
   watchBug('issue 15220', 'progress-before-event', /before it had delivered revision/),
   watchBug('issue 15271', 'repeated-event', /more than once/),
   watchBug('issue 15271', 'unordered-event', /has revision \d+ after \d+/),
+  // A watch that resumes at the compacted revision misses a deletion with that revision.
+  watchBug('issue 18089', 'missing-event', /goes from (\d+) to \d+ but misses revision \1 /),
   watchBug('issue 20221', 'event-before-start', /though it began at/),
   watchBug('issue 20221', 'progress-before-start', /which is before its start/),
 ];
