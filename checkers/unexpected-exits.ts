@@ -76,7 +76,7 @@ function withFullDisk(
   return {
     ...finding,
     ...gradeOf({ harm: 'crash', isInDoubt: true }),
-    summary: `${finding.summary}; its disk was full, but it wrote no reason to stdout or stderr`,
+    summary: `${finding.summary}; its disk was full, but it logged no error to stdout or stderr`,
   };
 }
 

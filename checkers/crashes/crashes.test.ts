@@ -108,6 +108,18 @@ describe('an excuse', () => {
     expect(await judge(failed(assertion), { 49: assertion })).toHaveLength(1);
   });
 
+  test('of a full disk ends with the process, however soon the next one exits', async () => {
+    const killed = fault('kill', { after: { n1: 'dead' } }).map((each) =>
+      Object.assign(each, { timeNs: 201 * nsPerSecond }),
+    );
+    const marks = [...fault('disk-full'), exit(203, 'exit code 1')];
+    expect(await judge(marks, {})).toMatchObject([{ undecided: true }]);
+    expect(await judge([...marks, ...killed], {})).toMatchObject([{ kind: 'liveness' }]);
+    expect(
+      await judge([...fault('disk-full'), ...killed], { 205: withStack(noSpace) }),
+    ).toHaveLength(1);
+  });
+
   test('is in doubt if a node exits on a full disk without a word', async () => {
     const during = (how: string) => judge([...fault('disk-full'), exit(150, how)], {});
     expect(await during('exit code 1')).toMatchObject([{ undecided: true }]);

@@ -7,7 +7,7 @@ import { type Fault, faultTimeline } from '../../src/core/faults/timeline.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { spanAt, type StepSpan, stepSpans } from '../../src/core/history/sweep-spans.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
-import { startFailed } from '../exit-marks.ts';
+import { nodeExited, startFailed } from '../exit-marks.ts';
 
 export interface Period {
   readonly fromNs: number;
@@ -28,27 +28,46 @@ export function excusePeriods(marks: readonly Entry[]): (node: string) => Excuse
   const steps = stepSpans(marks);
   const phases = marks.filter(({ process }) => process === phaseProcess);
   const timeOf = (phase: string) => phases.find(({ f }) => f === phase)?.timeNs;
-  return (node) => [
-    ...faults.flatMap((fault) => periodOfFault(fault, node, steps)),
-    ...faults.flatMap((fault) => restart(fault, node)),
+  const endsOf = (node: string): number[] => [
+    ...faults.flatMap(({ evidence, start }) =>
+      isDeadIn(evidence, node) ? (start.completion?.timeNs ?? []) : [],
+    ),
     ...phases
-      .filter(({ f, value }) => f === startFailed && fields(value)['node'] === node)
-      .map(({ timeNs }) => period('failed-start', timeNs - failedStartNsMax, timeNs)),
-    period('absent-peer', -Infinity, timeOf('load') ?? -Infinity),
-    period('absent-peer', timeOf('done') ?? Infinity, Infinity),
+      .filter(({ f, value }) => f === nodeExited && fields(value)['node'] === node)
+      .map(({ timeNs }) => timeNs),
   ];
+  return (node) => {
+    const endsNs = endsOf(node);
+    return [
+      ...faults.flatMap((fault) => periodOfFault(fault, node, steps, endsNs)),
+      ...faults.flatMap((fault) => restart(fault, node)),
+      ...phases
+        .filter(({ f, value }) => f === startFailed && fields(value)['node'] === node)
+        .map(({ timeNs }) => period('failed-start', timeNs - failedStartNsMax, timeNs)),
+      period('absent-peer', -Infinity, timeOf('load') ?? -Infinity),
+      period('absent-peer', timeOf('done') ?? Infinity, Infinity),
+    ];
+  };
 }
 
 const period = (cause: ExcusingCause, fromNs: number, toNs: number): ExcusePeriod => ({
   cause,
   fromNs,
-  toNs: toNs + graceSecondsOf(cause) * nsPerSecond,
+  toNs,
 });
 
-function periodOfFault(fault: Fault, node: string, steps: readonly StepSpan[]): ExcusePeriod[] {
+/** `endsNs` are the times at which a process of the node ended. The next one gets no grace. */
+function periodOfFault(
+  fault: Fault,
+  node: string,
+  steps: readonly StepSpan[],
+  endsNs: readonly number[],
+): ExcusePeriod[] {
   const { excuse } = nemesisTraitsOf(fault.family);
   if (excuse === undefined || !hits(fault, node)) return [];
-  const toNs = excuse === 'damage' ? repairedNs(fault, steps) : fault.healedNs;
+  const healedNs = excuse === 'damage' ? repairedNs(fault, steps) : fault.healedNs;
+  const graceEndNs = healedNs + graceSecondsOf(excuse) * nsPerSecond;
+  const toNs = Math.min(graceEndNs, ...endsNs.filter((endNs) => endNs >= healedNs));
   return [period(excuse, fault.start.invoke.timeNs, toNs)];
 }
 
