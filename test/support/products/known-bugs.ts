@@ -68,7 +68,7 @@ const zookeeper: readonly KnownBug[] = [
 const rabbitmq: readonly KnownBug[] = [
   {
     name: 'a failed write of a segment is ignored',
-    symptoms: [{ type: 'lost-message', summary: /was never delivered/ }],
+    symptoms: [{ type: 'lost-message', summary: /never delivered/ }],
     steps: /^disk-full:/,
     log: /enospc/,
   },
