@@ -210,6 +210,14 @@ describe('done twice', () => {
     expect(await history.census([holding(location, [200], effect)]).grade()).toBe(grade);
   });
 
+  test('leaves a call with empty responses to `once`, unless that may count a row', async () => {
+    const repeated = holding(charges, [200], { ...twice, hasUnclearResults: true });
+    const alone = learned([charges]).once().perform([200]);
+    expect(await alone.census([repeated]).grade()).toBe('warning');
+    const withRow = learned([orders, charges]).once().perform([200]);
+    expect(await withRow.census([holding(orders, [200]), repeated]).grade()).toBe('unknown');
+  });
+
   test.each<[string, Location, Partial<RecordedEffect>, string]>([
     ['rows from two instances', orders, { ...twice, hasTwoSenders: true }, 'invalid'],
     ['rows from one instance', orders, twice, 'valid'],

@@ -11,14 +11,22 @@ import type { Flaw } from './flaw.ts';
 import type { UsualAction, UsualEffect } from './usual.ts';
 import { effectAt, effectPhrase } from './words.ts';
 
-/** `isCalm` means that no fault has been injected yet. */
+interface RepetitionContext {
+  /** No fault has been injected yet. */
+  readonly isCalm: boolean;
+  /** The workload's `once` reads back how often the action took effect. */
+  readonly hasOnce: boolean;
+}
+
 export function doneTwice(
   action: PerformedAction,
   { effects }: UsualAction,
   intents: Intents,
-  isCalm: boolean,
+  { isCalm, hasOnce }: RepetitionContext,
 ): Flaw | undefined {
-  const flaws = effects.flatMap((usual) => repetitionOf(action, usual, intents, isCalm) ?? []);
+  // Beside a row of the service's own, `once` may count that row and miss a repeated call.
+  const context = { isCalm, hasOnce: hasOnce && effects.length === 1 };
+  const flaws = effects.flatMap((usual) => repetitionOf(action, usual, intents, context) ?? []);
   const certain = flaws.filter(({ caveat }) => caveat === undefined);
   if (certain.length < 2)
     return certain[0] ?? flaws.find(({ caveat }) => preventsPass(caveat)) ?? flaws[0];
@@ -31,7 +39,7 @@ function repetitionOf(
   action: PerformedAction,
   usual: UsualEffect,
   intents: Intents,
-  isCalm: boolean,
+  { isCalm, hasOnce }: RepetitionContext,
 ): Flaw | undefined {
   const { location } = usual;
   const effect = location.effects.get(action.id);
@@ -41,11 +49,12 @@ function repetitionOf(
   // are mails. An order of two tickets has two equal rows too.
   const isWithoutFault = isCalm && (effect.hasTwoSenders === true || location.kind === 'mail');
   if (effect.count <= usual.count && !isWithoutFault) return undefined;
+  const doubt = effect.hasUnclearResults && !hasOnce ? 'unclear' : undefined;
   const repetition: Repetition = {
     effect: effectAt(location),
     isAcknowledged: action.outcome === 'ok',
     isWithoutFault,
-    receipt: effect.hasTwoResults ? 'acted' : effect.hasUnclearResults && 'unclear',
+    receipt: effect.hasTwoResults ? 'acted' : doubt,
     uncertainty: uncertaintyOf(usual, isWithoutFault),
   };
   const graded = gradeRepetition(repetition, intents);

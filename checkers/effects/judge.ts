@@ -5,6 +5,7 @@
  * Each census gives every action a fresh ruling. A flaw that may heal becomes a violation once it
  * has been certain for the recovery bound. One that is in doubt gets the same time.
  */
+import { fields } from '../../src/core/data/fields.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { ActionLog, type PerformedAction } from '../../src/core/history/performed-actions.ts';
 import { stepIn } from '../../src/core/history/sweep-spans.ts';
@@ -54,6 +55,7 @@ export class EffectJudge {
   readonly #idempotent: readonly string[];
   readonly #ledger = new EffectLedger();
   readonly #steps: Step[] = [];
+  readonly #withOnce = new Set<string>();
   readonly #sources = new Map<number, ServersRead>();
   readonly #expiryByAction = new Map<string, ServersRead['cacheExpiry']>();
   /** For the actions that have lost an effect in a crash, the step of that crash. */
@@ -90,6 +92,7 @@ export class EffectJudge {
   note(entry: Entry): void {
     this.log.note(entry);
     if (entry.process !== phaseProcess) return;
+    if (entry.f === 'once') this.#withOnce.add(String(fields(entry.value)['action']));
     if (entry.f === 'sweep-step') this.#steps.push({ ...stepIn(entry.value), from: entry.index });
     if (entry.f === 'sweep-effects' && this.#steps.length > 0)
       this.#noteCensus(entry.value as Census, entry.timeNs);
@@ -169,9 +172,11 @@ export class EffectJudge {
         isIdempotent: this.#idempotent.includes(name),
         isAmbiguous: (id: number) => keys.has(id),
       };
+      const hasOnce = this.#withOnce.has(name);
       for (const action of sameName) {
         flaws.push(halfDone(action, context));
-        if (!keys.has(action.id)) flaws.push(doneTwice(action, usual, intents, isCalm));
+        if (!keys.has(action.id))
+          flaws.push(doneTwice(action, usual, intents, { isCalm, hasOnce }));
       }
     }
     return flaws.filter((flaw) => flaw !== undefined);

@@ -65,6 +65,10 @@ export class SweepHistory {
     return this.#add({ process: 'phase', type: 'info', f: 'sweep-effects', value });
   }
 
+  once(action = 'order'): this {
+    return this.#add({ process: 'phase', type: 'info', f: 'once', value: { action, ids: [] } });
+  }
+
   wait(seconds: number): this {
     this.#timeNs += seconds * nsPerSecond;
     return this;

@@ -93,7 +93,7 @@ export const effectFindings: FindingGroup = {
     'took-effect-twice': {
       what: 'An effect of an action occurs more often than usual, two instances each cause it, or `once` lists its id twice. The copies must be equal except for generated values such as ids',
       whyWarning:
-        'The receiver recognised the repetition, a fault made the service repeat a mail, or the count varies without a fault too.',
+        'The responses or `once` show that the receiver recognised the repetition, a fault made the service repeat a mail, or the count varies without a fault too.',
     },
     'write-not-read': {
       what: 'An action gets 404 for the row that it has just written, or reads stay stale for longer than the recovery bound',
