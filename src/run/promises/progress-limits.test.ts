@@ -32,7 +32,10 @@ test("nothing is owed without a node if only a product's manual promises a failo
 
 test('among several roles, only one that decides by majorities may lose nodes', () => {
   const role = { count: 3, listens: true, hasPeers: true, replicated: true, faults: true };
-  const roles = ['db', 'log'].map((name) => ({ ...role, name, servesClients: name === 'db' }));
+  const roles = [
+    { ...role, name: 'db', servesClients: true },
+    { ...role, name: 'log', servesClients: false },
+  ];
   const failoverWith = (patternsByRole: object) =>
     limitsOf({ failover: true }, 'declared', { roles, patternsByRole }).failover;
   expect(failoverWith({ db: ['leader-and-followers'] })).toBeUndefined();
