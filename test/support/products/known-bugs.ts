@@ -85,6 +85,11 @@ const patroni: readonly KnownBug[] = [
     // The successor logs this when it tries to follow.
     log: /highest timeline \d+ of the primary is behind recovery timeline/,
   },
+  {
+    name: 'a kill leaves an empty lock file, with which PostgreSQL does not start',
+    symptoms: [{ type: 'not-recovered', summary: /\bnot-connected at (\S+) \(/ }],
+    log: /lock file "postmaster\.pid" is empty/,
+  },
 ];
 
 export const knownBugs = { etcd, sentinel, zookeeper, rabbitmq, patroni };
