@@ -54,8 +54,8 @@ const isolated = (node: string) => ({
 });
 
 /** The load is served until second 10, and again from 30 to 40. */
-function findingsOf(events: readonly Event[], limits = withFailover) {
-  const entries = [phase(0, 'load'), ...events, ...served([0, 10]), ...served([30, 40])]
+function findingsOf(events: readonly Event[], limits = withFailover, setUpSeconds = 0) {
+  const entries = [phase(setUpSeconds, 'load'), ...events, ...served([0, 10]), ...served([30, 40])]
     .toSorted((a, b) => a.second - b.second)
     .map(({ second, ...entry }, index): Entry =>
       Object.assign(entry, { index, timeNs: second * 1e9 }),
@@ -180,4 +180,12 @@ describe('a system without a promise', () => {
     expect(findingsOf([...removal, ...failedReturn, ...outage], withoutFailover)).toHaveLength(1);
     expect(findingsOf([...removal, ...outage], withoutFailover)).toEqual([]);
   });
+});
+
+test('a system that took long to start gets as long after a restart, but not after a cut', () => {
+  const killed = during('kill', [10, 11], { after: { n1: 'dead', n2: 'dead', n3: 'dead' } });
+  const cut = during('partition', [10, 11], isolated('n1'));
+  expect(findingsOf([...killed, ...outage], withFailover, 1)).toHaveLength(1);
+  expect(findingsOf([...killed, ...outage], withFailover, 8)).toEqual([]);
+  expect(findingsOf([...cut, ...outage], withFailover, 8)).toHaveLength(1);
 });

@@ -14,9 +14,11 @@ import {
   lateSecondsAt,
 } from '../../src/core/faults/clock-setbacks.ts';
 import { nemesisTraitsOf } from '../../src/core/faults/nemesis-traits.ts';
+import { firstStartFactor } from '../../src/core/faults/restarts.ts';
 import type { Fault } from '../../src/core/faults/timeline.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
 import { stepSpans } from '../../src/core/history/sweep-spans.ts';
+import { nsPerSecond } from '../../src/core/time.ts';
 import { type FaultImpact, faultImpactsIn } from './disturbances.ts';
 import type { ProgressLimits } from './progress-limits.ts';
 import { type RecordedRole, rolesIn } from './roles.ts';
@@ -47,6 +49,8 @@ export class ServiceDuty {
   readonly #roles: readonly RecordedRole[];
   readonly #limits: ProgressLimits;
   readonly #setbacks: readonly ClockSetback[];
+  readonly #restartsNs: readonly number[];
+  readonly #startNsMax: number;
 
   /** `marks` are the entries of nemeses and phases. */
   constructor(marks: readonly Entry[], nodes: readonly string[], limits: ProgressLimits) {
@@ -60,6 +64,10 @@ export class ServiceDuty {
     this.#roles = rolesIn(marks, nodes);
     this.#limits = limits;
     this.#setbacks = clockSetbacksOf(impacts.flatMap(({ source }) => source ?? []));
+    this.#restartsNs = impacts
+      .filter(({ source, family }) => source && !nemesisTraitsOf(family).restartsNoNode)
+      .map(({ toNs }) => toNs);
+    this.#startNsMax = firstStartFactor * (marks.find(({ f }) => f === 'load')?.timeNs ?? 0);
   }
 
   /** The times at which `at` may change, in no order. */
@@ -89,10 +97,17 @@ export class ServiceDuty {
       .flatMap((role) => (role.servesClients ? role.nodes : []))
       .filter((node) => nodes.includes(node));
     const usualSeconds = away.length === 0 ? healedSeconds : failover!.seconds;
-    const limitSeconds = usualSeconds + lateSecondsAt(this.#setbacks, timeNs);
+    const limitSeconds =
+      usualSeconds + lateSecondsAt(this.#setbacks, timeNs) + this.#startSecondsAt(timeNs);
     // A fault of a link that the working set does not include may still be on a request's path.
     const isExplained = faults.length === 0 || away.length + removed.length > 0;
     return isExplained ? { nodes, servers, away, faults, limitSeconds } : undefined;
+  }
+
+  /** Healing ends when a node runs, and the history does not say when it is ready. */
+  #startSecondsAt(timeNs: number): number {
+    const restartNs = Math.max(...this.#restartsNs.filter((each) => each <= timeNs));
+    return Math.ceil(Math.max(0, restartNs + this.#startNsMax - timeNs) / nsPerSecond);
   }
 }
 

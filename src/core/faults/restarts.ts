@@ -49,3 +49,9 @@ export function shutdownsIn(entries: Iterable<Entry>): RecordedShutdown[] {
 }
 
 const timeFields = ['atNs', 'tookMs', 'listenedMs'];
+
+/**
+ * A restart may take this many times as long as the first start: one attempt may fail because a
+ * dependency was down, and the host is busier.
+ */
+export const firstStartFactor = 3;

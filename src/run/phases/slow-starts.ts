@@ -3,6 +3,7 @@
  * time must count neither as the calm period between two faults nor against the recovery bound, so
  * both wait until the node is ready.
  */
+import { firstStartFactor } from '../../core/faults/restarts.ts';
 import { mapNext, pending } from '../../core/generator/step.ts';
 import { roleAt } from '../../core/model/roles.ts';
 import { roleOf } from '../../core/model/topology.ts';
@@ -16,11 +17,6 @@ import type { RunContext } from './run-context.ts';
  * during crash recovery is still tested.
  */
 const slowStartNs = 2 * nsPerSecond;
-/**
- * A restart may take this many times as long as the first start: one attempt may fail because a
- * dependency was down, and the host is busier.
- */
-const firstStartFactor = 3;
 const pollNs = 100 * nsPerMs;
 
 /** When the last slow start ended, in the history's time. Infinite while one is in progress. */
