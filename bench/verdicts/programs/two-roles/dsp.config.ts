@@ -11,12 +11,12 @@ const system = defineSystem({
   },
   roles: {
     cache: {
-      command: ['node', 'cache.ts'],
+      command: ['node', `${import.meta.dirname}/cache.ts`],
       environment: ({ listenHost }) => ({ HOST: listenHost }),
       ports: { client: 8080 },
     },
     store: {
-      command: ['sh', 'start.sh'],
+      command: ['sh', `${import.meta.dirname}/start.sh`],
       environment: ({ listenHost, dataFolder, options }) => ({
         HOST: listenHost,
         DATA: dataFolder,

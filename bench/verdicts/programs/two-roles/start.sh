@@ -11,4 +11,4 @@ sync "$DATA/journal.new"
 mv "$DATA/journal.new" "$DATA/journal"
 sync "$DATA"
 echo 'recovery ends'
-exec node store.ts
+exec node "$(dirname "$0")/store.ts"
