@@ -38,6 +38,7 @@ import {
   observedEventsTable,
   observedInvariantsTable,
 } from './tables/observed.ts';
+import { programKindsTable } from './tables/program-kinds.ts';
 
 type Entries = readonly (readonly [string, Pattern])[];
 
@@ -101,6 +102,7 @@ const tables: Readonly<Record<string, (entries: Entries, selected?: string) => r
   verdicts: verdictsTable,
   warnings: warningsTable,
   calls: callsTable,
+  programKinds: programKindsTable,
   applicationDefects: () => defectsTable(readApplications()),
   applicationPasses: () => passesTable(readApplications()),
   trackRecord,

@@ -20,7 +20,7 @@ export const localRuns =
       // A worker that was stopped on purpose looks like a crash, so its row is dropped.
       if (row !== undefined && !stopNow.aborted) record(row);
     };
-    const open = (): Worker => openWorkerFor(campaign);
+    const open = (): Worker => openWorkerFor(campaign, workers > 1);
     return workThrough(missing, perform, { workers, open, signal: stopStarting, stopNow });
   };
 
@@ -28,8 +28,9 @@ export const localRuns =
  * Opens a worker with enough memory for every cell. Only simulated nodes run inside the worker, so
  * only they need it to count coverage.
  */
-export const openWorkerFor = ({ cells, coverage }: CampaignSpec): Worker =>
+export const openWorkerFor = ({ cells, coverage }: CampaignSpec, sharesHost: boolean): Worker =>
   openWorker({
+    sharesHost,
     countsCoverage: coverage === true && traitsOf(cells[0]!.plan.runtime).isVirtual,
     memoryMegabytes: Math.max(...cells.map(({ plan }) => memoryMegabytesOf(plan))),
   });

@@ -21,7 +21,7 @@ export const loadSecondsVariable = 'DSP_LOAD_SECONDS_MAX';
  * configuration, and the names after it are for dsp's own tests.
  */
 const nonSettings =
-  /^DSP_(LOAD_SECONDS_MAX|JOBS_MAX|DETAILS|QUEUE(_PASSWORD)?|SECRET_\w+|LAUNCHER_PID|NODE(_BINARY)?|CHROMIUM|FUZZ_SEED|TEST_\w+)$/;
+  /^DSP_(LOAD_SECONDS_MAX|JOBS_MAX|PRIVATE_FILES_MB|DETAILS|QUEUE(_PASSWORD)?|SECRET_\w+|LAUNCHER_PID|NODE(_BINARY)?|CHROMIUM|FUZZ_SEED|TEST_\w+)$/;
 
 /** Throws a usage error that suggests the nearest valid name. An empty variable counts as unset. */
 export function refuseUnknownVariables(environment: Environment): void {

@@ -7,6 +7,8 @@ export type ClusterOptions = Pick<
   | 'keepDisks'
   | 'imageFolderOf'
   | 'snapshots'
+  | 'sharesHost'
+  | 'onPrivateWrites'
   | 'coverage'
   | 'storage'
   | 'warn'

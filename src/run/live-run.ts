@@ -98,7 +98,9 @@ async function startAndRun(
   const baseSpec = clusterSpecOf(plan, resolved, calm, clusterOptions);
   using recorder = plan.patterns && new TraceRecorder(plan, baseSpec, runtime);
   const ruleWatch = recorder && watchRules(plan, resolved.nemeses, recorder, clock);
-  const spec = searchingPorts({ ...baseSpec, recorder, observer: recorder }, run.portSearch);
+  const failure = new AbortController();
+  const watched = { ...baseSpec, recorder, observer: recorder, failed: failure.signal };
+  const spec = searchingPorts(watched, run.portSearch);
 
   // Start the cluster, and what observes it.
   using host = isVirtual ? undefined : watchHost(clock, originNs, occupiedMs);
@@ -170,6 +172,7 @@ async function startAndRun(
     onStart: (interpreter) => run.onStart(interpreter, cluster),
     signal: untilLost,
     stopNow: AbortSignal.any([run.stopNow, cluster.lost]),
+    fail: (error) => failure.abort(error),
   };
   await runPhases(context, withTest(mode, run));
   if (run.afterPhases) await run.afterPhases(() => stopWatching(watchers, recorder));

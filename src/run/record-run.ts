@@ -88,6 +88,8 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
       keepDisks: options.keep,
       imageFolderOf: hooks.imageFolderOf,
       snapshots: options.snapshots,
+      sharesHost: options.sharesHost,
+      onPrivateWrites: options.onPrivateWrites,
       coverage: options.coverage,
       storage,
       warn(line) {

@@ -29,6 +29,10 @@ export interface RunOptions
   readonly onWarning?: (line: string) => void;
   /** Called with a warning if a secret has to stay in the run's folder. */
   readonly onSecretKept?: (line: string) => void;
+  /** Other clusters may run on this host at the same time, so none may change its files. */
+  readonly sharesHost?: boolean;
+  /** Called at a cluster's end if its nodes have written files that only they could see. */
+  readonly onPrivateWrites?: () => void;
   /** Called if a second cluster on this host would use the same files or ports. */
   readonly onCollision?: (error: DspError) => void;
   /** Aborts to heal, judge the recorded history, and end. */

@@ -2,13 +2,15 @@
  * Checks that a cluster of processes can share its host with other clusters of the same system. Two
  * that use one data file or port corrupt each other, which would look like a bug of the system.
  *
- * The nodes are checked when they are ready and after the sweep's calm step; polling /proc would
- * delay the clients. A file that is open only for each write escapes that, so a store that must
- * survive a crash must also have written to its disks.
+ * Files matter only for nodes without private ones: on a host that has none, or with
+ * `privateFiles: false`. The nodes are checked when they are ready and after the sweep's calm step;
+ * polling /proc would delay the clients. A file that is open only for each write escapes that, so a
+ * store that must survive a crash must also have written to its disks.
  */
 import { type DspError, usageError } from '../core/errors.ts';
 import { type Entry, phaseProcess } from '../core/history/entry.ts';
 import type { Cluster } from '../core/seams/runtime.ts';
+import type { VerdictFile } from '../store/verdict-file.ts';
 import type { ResolvedPlan } from './plan/resolved-plan.ts';
 import { sweepsCluster } from './plan/sweep-settings.ts';
 import type { RunOptions } from './run-options.ts';
@@ -52,10 +54,13 @@ export function watchSharedHost(
   };
 }
 
+export const hasBegunLoad = ({ phases }: Pick<VerdictFile, 'phases'>): boolean =>
+  phases.some(({ name }) => name === 'load');
+
 function heldOnHost({ topology, hostUseOf }: Cluster): DspError | undefined {
   for (const node of topology.nodes) {
-    const { files, ports } = hostUseOf!(node);
-    if (files.length > 0)
+    const { files, hasPrivateFiles, ports } = hostUseOf!(node);
+    if (files.length > 0 && !hasPrivateFiles)
       return usageError(`${node} writes to ${files[0]}, which the shards would share`, dataHint);
     if (ports.length > 0)
       return usageError(
@@ -67,10 +72,11 @@ function heldOnHost({ topology, hostUseOf }: Cluster): DspError | undefined {
 }
 
 async function unusedDisks(
-  { topology, dataFiles }: Cluster,
+  { topology, dataFiles, hostUseOf }: Cluster,
   { system, workload, sweep }: ResolvedPlan,
 ): Promise<DspError | undefined> {
   if (dataFiles === undefined || !sweepsCluster(workload)) return undefined;
+  if (topology.nodes.every((node) => hostUseOf!(node).hasPrivateFiles)) return undefined;
   const durable = rolesAllowing(
     { family: 'kill', target: 'all', role: undefined },
     sweep?.skip ?? [],

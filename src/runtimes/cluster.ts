@@ -68,7 +68,9 @@ export async function startCluster<Started extends Cluster>(
   const { health, emptyDisk, clocks, disks, cluster } = backend;
   const launch = disks?.firstStarts?.withCrash(observed, disks.emptyDisk, signal) ?? observed;
   const { explain, lost: backendLost, links, foreignPathOf } = cluster as Omit<Cluster, Common>;
-  const losses = [clocks?.lost, spec.storage?.lost].filter((each) => each !== undefined);
+  const losses = [clocks?.lost, spec.storage?.lost, spec.failed].filter(
+    (each) => each !== undefined,
+  );
   const lost = losses.length === 0 ? backendLost : AbortSignal.any([backendLost, ...losses]);
   for (const node of spec.topology.nodes)
     starting.use(spec.storage?.watch(nodeFolder(spec.runFolder, node), `the folder of ${node}`));

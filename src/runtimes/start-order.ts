@@ -64,7 +64,6 @@ export async function prepareRoles(
   // Whether Compose services get the folders, shell and settings of their images. Simulations
   // recorded by older versions do not, so that they replay unchanged.
   const followsImages = context.runtime !== 'sim' || rulesOf(spec).followsImages;
-  const common = { ...context, followsImages, confine: confineInitFiles(spec) };
   for (const [name, role] of Object.entries(spec.system.roles)) {
     const notes = new Set<string>();
     const note = (line: string): void => {
@@ -74,8 +73,9 @@ export async function prepareRoles(
     // Most runs find their templates in the cache, and need no reaper here.
     let supervisor: Supervisor | undefined;
     const supervise = (): Supervisor => (supervisor ??= superviseRun(join(spec.runFolder, 'init')));
+    const confine = confineInitFiles(spec, supervise);
     try {
-      await role.prepare?.({ ...common, role: name, note, supervise });
+      await role.prepare?.({ ...context, followsImages, role: name, note, supervise, confine });
     } catch (thrown) {
       context.signal.throwIfAborted();
       throw thrown instanceof DspError

@@ -48,12 +48,22 @@ describe.runIf(canServeDisks())('without --jobs', { timeout: 600_000 }, () => {
     expect(readFileSync(log, 'utf8')).toContain('cannot start');
   });
 
-  test('a cluster that writes to a shared file stays alone, and the sweep says so', async () => {
+  test('a cluster that writes to a real file stays alone, and the sweep says so', async () => {
     const flags = `--option folder=${freshFolder()} --time-limit 20 --out ${freshFolder()}`;
-    const { exitCode, stderr } = await dsp(`${sweep} ${flags}`, twoJobs);
+    const { exitCode, stderr } = await dsp(`${sweep} ${flags}`, { ...twoJobs, REAL_FILES: '1' });
     expect(stderr).toMatch(/note: one cluster ran at a time: n1 writes to .*journal/);
     expect(stderr).not.toContain('job 2');
     expect(exitCode).toBe(2);
+  });
+
+  test('if the client needs a file of its node, the sweep starts again with real files', async () => {
+    const env = { ...twoJobs, TOKEN_FILE: join(freshFolder(), 'token') };
+    const out = freshFolder();
+    const { stderr } = await dsp(`${sweep} --time-limit 20 --out ${out}`, env);
+    expect(stderr).toContain('starting again with one cluster: the cluster did not start');
+    expect(verdictIn(out).sweep).toContainEqual(
+      expect.objectContaining({ id: 'calm', outcome: 'passed' }),
+    );
   });
 
   test.each(['SIGINT', 'SIGKILL'] as const)('nothing is left after %s', async (signal) => {

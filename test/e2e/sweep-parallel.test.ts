@@ -51,6 +51,14 @@ describe('--jobs', { timeout: 300_000 }, () => {
     expect(stepsWith('not-run', verdictIn(out))).toContain('storm:all');
   });
 
+  test('clusters with their data at one path each have their own, and leave none', async () => {
+    const [data, out] = [freshFolder(), freshFolder()];
+    const flags = `--jobs 2 --option folder=${data} --out ${out}`;
+    const { exitCode, stdout, stderr } = await dsp(`${twoSteps} ${flags}`);
+    expect(exitCode, stdout + stderr).toBe(0);
+    expect(globSync('*', { cwd: data })).toEqual([]);
+  });
+
   test.each([
     [
       'an open file',
@@ -63,10 +71,11 @@ describe('--jobs', { timeout: 300_000 }, () => {
       /would share/,
     ],
     ['a port', '--option habit=fixed-port --network host', /n1 listens at port 19473/],
-  ])('refuses clusters that share %s', async (_, flags, message) => {
+  ])('with real files, refuses clusters that share %s', async (_, flags, message) => {
     const out = freshFolder();
     const shared = flags.replace('FOLDER', freshFolder());
-    const { exitCode, stderr } = await dsp(`${twoSteps} --jobs 2 ${shared} --out ${out}`);
+    const command = `${twoSteps} --jobs 2 ${shared} --out ${out}`;
+    const { exitCode, stderr } = await dsp(command, { REAL_FILES: '1' });
     expect(stderr).toMatch(message);
     expect(exitCode).toBe(64);
     expect(runsIn(out)).toEqual([]);

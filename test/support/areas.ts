@@ -52,7 +52,8 @@ const quick = [
     database-images server-stdin wire statements-report simulated-wire sweep leftovers call-faults
     injected-errors explore explore-command sweep-cluster simulated-files released-fields
     explore-test-command scoreboard-pairs election-scenarios sweep-points command-load init-script
-    sweep-command sweep-keep-going sweep-savings user-scenarios crash-images composed-steps`),
+    sweep-command sweep-keep-going sweep-savings user-scenarios crash-images composed-steps
+    sandbox`),
   '{src,nodes,workloads,checkers,nemeses,test}/**/*.medium.test.ts',
   'checkers/linearizability/recorded.long.test.ts',
   'src/explain/finding-types.long.test.ts',

@@ -21,6 +21,7 @@ export type Need =
   | 'go'
   | 'histories'
   | 'java'
+  | 'landlock'
   | 'mongodb'
   | 'mysql'
   | 'mysql8'

@@ -40,7 +40,9 @@ export async function serveOffer(id: string, offer: Offer, options: ServeOptions
   const signal = AbortSignal.any([options.signal, stopNow, broken.signal]);
   setMaxListeners(0, stopNow, signal);
   const concurrency = options.workers ?? workersFor(campaign.cells[0]!.plan);
-  await using pool = openPool(Array.from({ length: concurrency }, () => openWorkerFor(campaign)));
+  // Another `dsp worker` may run on the same host.
+  const open = (): Worker => openWorkerFor(campaign, true);
+  await using pool = openPool(Array.from({ length: concurrency }, open));
   using _ = addAbortListener(stopNow, () => void pool[Symbol.asyncDispose]());
   const batchOptions: BatchOptions = {
     ...options,

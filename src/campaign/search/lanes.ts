@@ -19,8 +19,10 @@ export interface Lane extends AsyncDisposable {
 
 export type LaneWork = Pick<ShardWork, 'settings' | 'outFolder' | 'onNote' | 'signal' | 'stopNow'>;
 
-export function localLane(whole: Plan, { settings, outFolder, onNote, signal }: LaneWork): Lane {
-  const worker = openWorker({ memoryMegabytes: memoryMegabytesOf(whole) });
+/** `sharesHost`: there may be other lanes. */
+export function localLane(whole: Plan, work: LaneWork, sharesHost: boolean): Lane {
+  const { settings, outFolder, onNote, signal } = work;
+  const worker = openWorker({ memoryMegabytes: memoryMegabytesOf(whole), sharesHost });
   const shard = { ...settings, mayRunAlone: true };
   return {
     async run(plan, seconds) {

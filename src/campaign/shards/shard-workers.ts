@@ -61,7 +61,7 @@ export class ShardWorkers {
     };
     this.#folders.set(plan, undefined);
     this.#runningCount += 1;
-    await using worker = openWorker({ memoryMegabytes: memoryMegabytesOf(plan) });
+    await using worker = openWorker({ memoryMegabytes: memoryMegabytesOf(plan), sharesHost: true });
     const stop = (): void => void worker[Symbol.asyncDispose]();
     this.#stopNow.addEventListener('abort', stop);
     const watch = { onEvent, onRequest, endSteps: this.#found.signal };

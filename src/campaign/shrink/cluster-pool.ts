@@ -70,8 +70,8 @@ export class ClusterPool implements AsyncDisposable {
     signal: AbortSignal,
   ): Promise<TaskOutcome | undefined> {
     this.peak = Math.max(this.peak, this.#running);
-    const worker =
-      this.#idleWorkers.pop() ?? openWorker({ memoryMegabytes: plan.checkMemoryMegabytes });
+    const options = { memoryMegabytes: plan.checkMemoryMegabytes, sharesHost: this.#jobs !== 1 };
+    const worker = this.#idleWorkers.pop() ?? openWorker(options);
     let stopping: PromiseLike<void> | undefined;
     const stop = (): void => {
       stopping = worker[Symbol.asyncDispose]();

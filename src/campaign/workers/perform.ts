@@ -85,6 +85,7 @@ async function runInFolder(
       definitions,
       outFolder,
       keep: false,
+      sharesHost: task.sharesHost === true,
       snapshots: task.snapshots,
       coverage: task.coverage === true,
       stopOnViolation: task.stopOnViolation === true,

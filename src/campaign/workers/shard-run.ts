@@ -4,6 +4,7 @@ import type { DspError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { type RunResult, runPlan } from '../../run/run.ts';
 import type { RunOptions } from '../../run/run-options.ts';
+import { hasBegunLoad } from '../../run/shared-host.ts';
 import { violationOptions } from '../violation-options.ts';
 import type { ShardEvent, ShardSettings } from './task.ts';
 
@@ -21,6 +22,7 @@ export async function runShard(
       send({ kind: 'collision', message: error.message, hint: error.hint });
     if (!mayRunAlone) collided.abort(error);
   };
+  let hasPrivateWrites = false;
   try {
     const result = await runPlan(plan, {
       ...options,
@@ -40,10 +42,14 @@ export async function runShard(
       },
       onSecretKept: (line) => send({ kind: 'secret-kept', line }),
       onCollision,
+      onPrivateWrites: () => (hasPrivateWrites = true),
       signal: AbortSignal.any([options.signal, collided.signal]),
       stopNow: AbortSignal.any([options.stopNow, collided.signal]),
     });
     collided.signal.throwIfAborted();
+    // The configuration's own code sees the host's files, and may need one that a node has written.
+    if (mayRunAlone && hasPrivateWrites && !hasBegunLoad(result.verdict))
+      send({ kind: 'collision', message: 'its nodes wrote files that only they could see' });
     return result;
   } finally {
     if (collided.signal.aborted)

@@ -23,6 +23,8 @@ export interface Task {
    * The folder for snapshots that this worker's runs share (see `ClusterSpec`). The worker sets it.
    */
   readonly snapshots?: string | undefined;
+  /** The worker sets it from its options. */
+  readonly sharesHost?: boolean | undefined;
   /** Only with `run`: judge it live, so that a sweep stops early, and look for a `collision`. */
   readonly isWatched?: boolean;
   /** Report the coverage of the nodes' code. Simulated nodes need a worker that counts it. */
@@ -56,7 +58,7 @@ export type ShardEvent =
       readonly stoppedBy: FailureKind | undefined;
     }
   /** The cluster cannot share its host with others. Unless it may run alone, the task will fail. */
-  | { readonly kind: 'collision'; readonly message: string; readonly hint: string | undefined };
+  | { readonly kind: 'collision'; readonly message: string; readonly hint?: string | undefined };
 
 export type TaskOutcome = JudgedOutcome | UnjudgedOutcome;
 

@@ -44,6 +44,8 @@ export interface WorkerOptions {
   readonly memoryMegabytes: number;
   /** Whether it can report the coverage of simulated nodes. That makes it slower. */
   readonly countsCoverage?: boolean;
+  /** Other workers may run clusters at the same time, so none may change this host's files. */
+  readonly sharesHost?: boolean;
 }
 
 /**
@@ -72,7 +74,8 @@ export function openWorker(options: WorkerOptions): Worker {
     if (child?.process.connected === false) await end();
     child ??= startProcess(options);
     const snapshots = folder.pathFor(task.plan);
-    const result = await sendTask(child, { ...task, snapshots }, signal, warn, shard);
+    const { sharesHost } = options;
+    const result = await sendTask(child, { ...task, snapshots, sharesHost }, signal, warn, shard);
     // After a crash, a hang or an abandoned run, the process cannot be reused.
     if (result.how !== 'judged' && result.how !== 'failed') await end();
     return { ...result, wallSeconds: (performance.now() - startMs) / 1000 };

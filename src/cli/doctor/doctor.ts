@@ -10,6 +10,7 @@ import { probeLoopback } from './loopback.ts';
 import type { DoctorProbe, ProbeContext, DoctorResult } from './probe.ts';
 import { probeServedDisks } from './served-disks.ts';
 import { probeServers } from './servers.ts';
+import { probeSignals } from './signals.ts';
 import { probeNetworks } from './networks.ts';
 import { probeNode } from './node.ts';
 import { probeDocker } from './docker.ts';
@@ -27,6 +28,7 @@ const probes: Readonly<Record<string, DoctorProbe>> = {
   npm: probeNpm,
   loopback: probeLoopback,
   servers: probeServers,
+  signals: probeSignals,
   networks: probeNetworks,
   disk: probeDisk,
   toxiproxy: probeToxiproxy,

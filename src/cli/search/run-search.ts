@@ -148,7 +148,7 @@ async function withView(
   const hasWaves = division?.isLocal === false;
   const openLane = hasWaves
     ? queuedLanes(division.source, work)
-    : (): Lane => localLane(plan, work);
+    : (): Lane => localLane(plan, work, lanes > 1);
   const search = new Search(
     { ...first, plan },
     {

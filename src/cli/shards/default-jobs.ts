@@ -8,7 +8,7 @@ import { shardOf } from '../../core/model/shard.ts';
 import { topologyOf } from '../../core/model/topology.ts';
 import { calmBoundsOf } from '../../run/phases/calm-cluster.ts';
 import type { ResolvedPlan } from '../../run/plan/resolved-plan.ts';
-import { hasUserScripts, sweepsCluster } from '../../run/plan/sweep-settings.ts';
+import { sweepsCluster } from '../../run/plan/sweep-settings.ts';
 import { noNetworks } from '../../runtimes/network/namespaces/available.ts';
 
 const clustersPerCore = 2;
@@ -39,15 +39,10 @@ export const clustersMaxOf = (plan: Plan): number =>
 export const clustersWithin = ({ cores, freeBytes }: HostCapacity, nodes: number): number =>
   Math.max(1, Math.min(clustersPerCore * cores, Math.floor(freeBytes / (nodes * bytesPerNode))));
 
-/** dsp cannot see what the user's code shares, and a neighbour could break a bound on latency. */
-export function whyOneCluster(
-  plan: Plan,
-  { system, sweep, nemeses }: ResolvedPlan,
-): string | undefined {
+/** Clusters share what dsp does not start, and a neighbour could break a bound on latency. */
+export function whyOneCluster(plan: Plan, { system }: ResolvedPlan): string | undefined {
   if (hasExternalRoles(system) || system.outside?.length)
     return 'the nodes use services that dsp does not start';
-  if (nemeses.some(({ custom }) => custom) || hasUserScripts(sweep!))
-    return 'custom faults and scenarios might affect a second one';
   const hasBounds =
     Object.keys(calmBoundsOf(plan, system, false)).length > 0 ||
     system.stallSecondsMax?.(plan.options) !== undefined;

@@ -3,7 +3,12 @@ import { rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import type { FailureKind } from '../../campaign/fingerprint.ts';
 import { isKnownUnder } from '../../campaign/policy.ts';
-import { type ShardFolders, shardLabel, splitPlan } from '../../campaign/shards/shard-source.ts';
+import {
+  type Concurrency,
+  type ShardFolders,
+  shardLabel,
+  splitPlan,
+} from '../../campaign/shards/shard-source.ts';
 import { DspError, environmentError, usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
@@ -11,6 +16,7 @@ import { mergeRuns } from '../../run/clusters/merge-runs.ts';
 import { resolvePlan } from '../../run/plan/plan.ts';
 import { beginRedaction } from '../../run/recording/redaction.ts';
 import { copyScenario } from '../../run/recording/scenario-copy.ts';
+import { hasBegunLoad } from '../../run/shared-host.ts';
 import { readVerdict } from '../../store/read-run.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
 import {
@@ -64,7 +70,7 @@ async function runDivided(plan: Plan, options: OneRunOptions, division: Division
   if (interruption.now.aborted || (folders.length === 0 && isCutShort))
     return { result: undefined, interruptedBy };
   const wasAlone = concurrency?.mostAtOnce === 1;
-  if (concurrency && !wasAlone && !isCutShort) discardIfUnstarted(folders);
+  if (concurrency && !isCutShort) discardIfUnstarted(folders, concurrency);
   if (folders.length === 0) throw errors[0] ?? environmentError('no shard has a result');
   const isKnown = policy && isKnownUnder(policy);
   const result = mergeRuns(folders, outFolder, isKnown, plan, concurrency?.jobs);
@@ -82,13 +88,19 @@ async function runDivided(plan: Plan, options: OneRunOptions, division: Division
   return { result, stoppedBy, interruptedBy, errorStatus, concurrency };
 }
 
-/** A cluster may have failed to start only because another held its lock file. */
-function discardIfUnstarted(folders: readonly string[]): void {
+/** A cluster may have failed to start only because of another one, or of its private files. */
+function discardIfUnstarted(folders: readonly string[], concurrency: Concurrency): void {
+  const { mostAtOnce, whyAlone } = concurrency;
+  if (mostAtOnce === 1 && whyAlone === undefined) return;
   const verdicts = folders.map((folder) => readVerdict(folder));
-  const hasUnstarted = verdicts.some(({ phases }) => phases.every(({ name }) => name !== 'load'));
+  const hasUnstarted = !verdicts.every(hasBegunLoad);
   if (!hasUnstarted || verdicts.some(({ verdict }) => verdict === 'invalid')) return;
   for (const folder of folders) rmSync(folder, { recursive: true, force: true });
-  throw usageError('a cluster did not start beside the others');
+  throw usageError(
+    mostAtOnce === 1
+      ? `the cluster did not start, and ${whyAlone}`
+      : 'a cluster did not start beside the others',
+  );
 }
 
 /** Workers send no code, so the report's copy of a scenario is made here. */

@@ -75,11 +75,6 @@ export interface RoleDefinition<Option extends string = string, Port extends str
   /** The working folder of its command outside containers [dsp's working folder]. */
   readonly workingFolder?: string;
   /**
-   * As a process, each node writes to a copy of its working folder, which lasts until the run ends
-   * [true for the services of a Compose file, otherwise false].
-   */
-  readonly privateFiles?: boolean;
-  /**
    * As a process, its command exits with 0 and leaves the server running in the background, which
    * is then the node. Linux only [false].
    */

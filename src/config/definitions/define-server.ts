@@ -124,6 +124,12 @@ export interface ServerDefinition<Option extends string = string, Port extends s
   readonly probe?: ProbeName | Probe;
   /** Replaces `probe` at the client port, if the first peer port uses another protocol [probe]. */
   readonly clientProbe?: ProbeName | Probe;
+  /**
+   * As a process, each node writes to a copy of its working folder, which lasts until the run ends
+   * [true for the services of a Compose file]. With `false`, it writes to your real files, even
+   * beside other clusters.
+   */
+  readonly privateFiles?: boolean;
 }
 
 /** The fields that differ in a server's next version. Its environment extends the server's. */

@@ -125,7 +125,10 @@ const restartPolicy = z.strictObject({
 });
 
 /** The fields of one program, which a single-server system and a role share. */
+const flag = is('true or false', (value) => typeof value === 'boolean').optional();
+
 const serverFields = {
+  privateFiles: flag,
   ...versionFields,
   next: z
     .strictObject(versionFields, {
@@ -228,7 +231,6 @@ const isNonEmptyNames = (value: unknown): boolean =>
   isNames(value) && (value as unknown[]).length > 0;
 const isObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
-const flag = is('true or false', (value) => typeof value === 'boolean').optional();
 
 const isFiles = (value: unknown): boolean => isNonEmptyString(value) || isNonEmptyNames(value);
 const composeOptions = z.strictObject({
@@ -315,7 +317,6 @@ const roleSchema = z.strictObject(
     aliases: is('a list of host names', isNames).optional(),
     workingFolder: optionalString('the path of a folder'),
     mailSink: flag,
-    privateFiles: flag,
     daemon: flag,
     snapshot: flag,
     mounts: func('left as a Compose file sets it').optional(),

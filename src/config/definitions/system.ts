@@ -186,6 +186,7 @@ function roleFrom(
   const { mounts, privateFiles = mounts !== undefined } = definition;
   const copiedFields = present({
     mounts: privateFiles && !definition.addresses ? (mounts ?? (() => [])) : undefined,
+    usesRealFiles: definition.privateFiles === false || undefined,
     build,
     platform: definition.platform,
     workingFolder,

@@ -1,4 +1,5 @@
-/** The guards that keep a user's program from the user's own data, and the programs without any. */
+/** The guards that keep a user's program from the user's own data. */
+import type { ProgramKind } from './program-kinds.ts';
 
 export type Variables = Readonly<Record<string, string | undefined>>;
 
@@ -10,6 +11,7 @@ export interface Invocation {
 }
 
 export interface Confinement {
+  readonly kind: ProgramKind;
   /**
    * A command prefix that enters a closed network; empty in the host's. It precedes `mounts`,
    * because a process that has joined a nested user namespace may no longer enter one.
@@ -24,22 +26,10 @@ export interface Confinement {
   readonly variables: ((invocation: Invocation) => void) | 'checked-together' | 'unchecked';
 }
 
-const none: Confinement = { network: [], mounts: [], variables: 'unchecked' };
-
-/** Every kind of program that has no guards, with the reason. */
-export const unconfined = {
-  /** dsp's own code, which connects only to the addresses that dsp gives it. */
-  demoNode: none,
-  /** It talks on stdin and stdout, and its system has no database to be confused with another. */
-  maelstromNode: none,
-  /** It is written for dsp and receives its addresses, which may be those of a running cluster. */
-  clientProgram: none,
-  /** Its purpose is to reach other machines, as with `ssh` or `kubectl`. */
-  faultCommand: none,
-  /** Docker's daemon runs the steps, which download their dependencies. */
-  imageBuild: none,
-  /** An installed program of a database, with dsp's arguments and no connection variables. */
-  databaseTool: none,
-  /** The simulator replaces its network calls. */
-  simulatedDatabase: none,
-} as const satisfies Record<string, Confinement>;
+/** For a program in the host's network, with the host's files. Its kind may still limit signals. */
+export const unguarded = (kind: ProgramKind): Confinement => ({
+  kind,
+  network: [],
+  mounts: [],
+  variables: 'unchecked',
+});

@@ -7,6 +7,8 @@
 import { type ChildProcess, spawnSync, type StdioOptions } from 'node:child_process';
 import { execa, type Options } from 'execa';
 import type { Confinement, Invocation } from './confinement.ts';
+import { programKinds } from './program-kinds.ts';
+import { noSignalScope, signalScopeOf } from './signal-scope.ts';
 
 export interface UserProgram extends Invocation {
   readonly confinement: Confinement;
@@ -100,13 +102,16 @@ function guardedCall(program: UserProgram) {
     typeof lifetime === 'object'
       ? lifetime.supervisor.tagging(lifetime.name, lifetime.hasDurableTag === true)
       : { prefix: [], variables: {} };
+  const isScoped = programKinds[confinement.kind].signals === 'descendants';
+  const scope = isScoped ? signalScopeOf(program) : noSignalScope;
   const [file, ...args] = [
     ...launcher,
     ...tagging.prefix,
     ...confinement.network,
     ...confinement.mounts,
+    ...scope.prefix,
     ...program.command,
   ];
-  const env = { ...program.environment, ...tagging.variables };
+  const env = { ...program.environment, ...tagging.variables, ...scope.variables };
   return { file: file!, args, options: { env, cwd: program.workingFolder, stdio: program.stdio } };
 }

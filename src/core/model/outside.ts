@@ -19,3 +19,7 @@ export function formatOutside(address: OutsideAddress): string {
   if ('path' in address) return address.path;
   return `${address.host.includes(':') ? `[${address.host}]` : address.host}:${address.port}`;
 }
+
+/** The paths of the Unix sockets among the addresses. */
+export const outsideSockets = (addresses: readonly OutsideAddress[] = []): string[] =>
+  addresses.flatMap((address) => ('path' in address ? address.path : []));

@@ -51,6 +51,8 @@ export interface Role extends Program, EventSources {
    * folder; if absent, a process uses the real files.
    */
   readonly mounts?: (node: string) => readonly HostMount[];
+  /** Its processes write to this host's files even beside other clusters. */
+  readonly usesRealFiles?: boolean;
   /** The folder in its container that is stored on its disk [/data]. */
   readonly dataFolder?: string;
   /** Absent for a role that nothing connects to. */
@@ -204,12 +206,14 @@ export interface PublishedPort {
 
 /**
  * Returns a command prefix under which a database's init scripts cannot reach the user's real
- * databases. Unless the prefix is empty, the scripts run as root in a namespace.
+ * databases, and change no files outside `folders`. Unless the prefix is empty, the scripts run as
+ * root in a namespace.
  */
 export type Confine = (
   initFiles: readonly string[],
-  variables?: Readonly<Record<string, string>>,
-) => readonly string[];
+  variables: Readonly<Record<string, string>> | undefined,
+  folders: readonly string[],
+) => Promise<readonly string[]>;
 
 export type HealthRequest<Result> = (
   address: NodeAddress,

@@ -8,7 +8,7 @@ import type { ChildProcess } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { environmentError, type DspError } from '../../core/errors.ts';
-import { unconfined } from '../../core/host/confinement.ts';
+import type { Confinement } from '../../core/host/confinement.ts';
 import { startUserProgram } from '../../core/host/user-program.ts';
 import type { CallReturnType } from '../../core/seams/calls.ts';
 import { shortened, visibleLine } from '../../core/text/visible-text.ts';
@@ -21,6 +21,7 @@ import { readResult, type Request, type Result, resultFieldsIn } from './protoco
 export interface ProcessSpec {
   readonly command: readonly string[];
   readonly workingFolder: string;
+  readonly confinement: Confinement;
   /** Holds its `stderr.log`; removed if the log stays empty. */
   readonly folder: string;
   readonly nodes: readonly string[];
@@ -60,7 +61,7 @@ export class ClientProcess {
     const { promise, resolve } = Promise.withResolvers<void>();
     this.ended = promise;
     child.on('error', (error) => {
-      this.#fail(`cannot be started: ${error.message}`, 'if it is a script, check its #! line');
+      this.#reportUnstarted(error.message);
       resolve();
     });
     // The exit handler reports a more useful error than a failed write.
@@ -187,7 +188,7 @@ export class ClientProcess {
     });
     child.once('close', (code, signal) => {
       clearTimeout(timer);
-      this.#reportExit(signal === null ? `exited with code ${code}` : `was killed by ${signal}`);
+      this.#reportExit(code, signal);
       const { folder } = this.#spec;
       if (statSync(logPath(folder), { throwIfNoEntry: false })?.size === 0)
         rmSync(folder, { recursive: true, force: true });
@@ -195,10 +196,19 @@ export class ClientProcess {
     });
   }
 
-  #reportExit(exitDescription: string): void {
+  #reportUnstarted(why: string): void {
+    this.#fail(`cannot be started: ${why}`, 'if it is a script, check its #! line');
+  }
+
+  #reportExit(code: number | null, signal: NodeJS.Signals | null): void {
     if (this.#isRetired) return;
     const { folder } = this.#spec;
     const loggedError = errorLine(folder, { stderr: 0, stdout: 0 });
+    // These are a shell's statuses for a program that it cannot execute.
+    if ((code === 126 || code === 127) && this.#oldest?.call === 'init' && loggedError)
+      return this.#reportUnstarted(quoted(loggedError));
+    const exitDescription =
+      signal === null ? `exited with code ${code}` : `was killed by ${signal}`;
     const [when, expected] =
       this.#pending.size > 0
         ? [`before it responded to ${this.pendingRequest}`, 'a result']
@@ -222,7 +232,8 @@ const logPath = (folder: string): string => writableLog(join(folder, 'stderr.log
 
 const quoted = (line: string): string => visibleLine(shortened(line.trim(), 200));
 
-function spawnClient({ command, workingFolder, folder, supervisor }: ProcessSpec): ChildProcess {
+function spawnClient(spec: ProcessSpec): ChildProcess {
+  const { command, workingFolder, confinement, folder, supervisor } = spec;
   mkdirSync(folder, { recursive: true });
   const log = openSync(logPath(folder), 'w');
   try {
@@ -232,7 +243,7 @@ function spawnClient({ command, workingFolder, folder, supervisor }: ProcessSpec
       // Redirect temporary files to a folder of the run, because a killed `go run` cannot remove
       // its own.
       environment: { ...process.env, TMPDIR: supervisor.temporaryFolder },
-      confinement: unconfined.clientProgram,
+      confinement,
       lifetime: { supervisor, name: 'client' },
       stdio: ['pipe', 'pipe', log],
     });

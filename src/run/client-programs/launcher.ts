@@ -2,6 +2,8 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { asEnvironmentError } from '../../core/errors.ts';
+import type { Confinement } from '../../core/host/confinement.ts';
+import { confineToView } from '../../runtimes/files/views.ts';
 import { type Supervisor, superviseRun } from '../../runtimes/supervisor/supervisor.ts';
 import { ClientProcess, type ProcessSpec } from './client-process.ts';
 import { noArguments, type Result, withSession } from './protocol.ts';
@@ -10,6 +12,8 @@ export interface LauncherSpec extends Pick<ProcessSpec, 'command' | 'workingFold
   /** Gets a numbered folder for each process. */
   readonly folder: string;
   readonly readyTimeoutMs: number;
+  /** Other clusters may run on this host at the same time. */
+  readonly sharesHost?: boolean | undefined;
 }
 
 export const clientExitGraceMs = 500;
@@ -17,6 +21,8 @@ export const clientExitGraceMs = 500;
 export class ClientLauncher implements AsyncDisposable {
   readonly #spec: LauncherSpec;
   readonly #supervisor: Supervisor;
+  readonly #resources = new AsyncDisposableStack();
+  #confinement: Confinement | undefined;
   readonly #failure = new AbortController();
   readonly #running = new Set<ClientProcess>();
   readonly #timers = new Set<NodeJS.Timeout>();
@@ -28,7 +34,17 @@ export class ClientLauncher implements AsyncDisposable {
 
   constructor(spec: LauncherSpec) {
     this.#spec = spec;
-    this.#supervisor = superviseRun(spec.folder);
+    this.#supervisor = this.#resources.use(superviseRun(spec.folder));
+  }
+
+  /** Must have resolved before the first `start`. */
+  async prepare(): Promise<void> {
+    const onFull = (error: unknown): void => this.fail(error);
+    this.#confinement = await confineToView(
+      { ...this.#spec, kind: 'client', owner: 'the clients', real: [], onFull },
+      this.#supervisor,
+      this.#resources,
+    );
   }
 
   get failed(): AbortSignal {
@@ -83,7 +99,7 @@ export class ClientLauncher implements AsyncDisposable {
     this.#isDisposed = true;
     for (const timer of this.#timers) clearTimeout(timer);
     await Promise.all([...this.#running].map((process) => process.end(clientExitGraceMs)));
-    await this.#supervisor[Symbol.asyncDispose]();
+    await this.#resources.disposeAsync();
   }
 
   #spawn(): ClientProcess {
@@ -91,6 +107,7 @@ export class ClientLauncher implements AsyncDisposable {
     const process = new ClientProcess({
       ...this.#spec,
       folder: join(this.#spec.folder, String(++this.#startedCount)),
+      confinement: this.#confinement!,
       supervisor: this.#supervisor,
       onError: (error) => this.fail(error),
     });

@@ -36,6 +36,7 @@ export class ClientPool implements AsyncDisposable {
 
   /** Resolves when every session has a process that is ready. */
   async start(interrupted: AbortSignal): Promise<void> {
+    await this.#launcher.prepare();
     const signal = AbortSignal.any([interrupted, this.failed]);
     const { promise, resolve } = Promise.withResolvers<void>();
     const stopWaiting = (): void => resolve();

@@ -41,6 +41,7 @@ interface Context {
   readonly folder: string;
   readonly log: (line: string) => void;
   readonly signal: AbortSignal;
+  readonly sharesHost?: boolean;
 }
 
 /** The number of clients is limited, because each may need a process. */
@@ -49,7 +50,7 @@ const concurrencyMax = 250;
 /** Undefined for a system with any other `connect`, and where a command is the load. */
 export async function startClientProgram(
   plan: Plan,
-  { definitions, folder, log, signal }: Context,
+  { definitions, folder, log, signal, sharesHost }: Context,
 ): Promise<RunningProgram | undefined> {
   const program = definitions.systems[plan.system]?.clientProgram;
   if (program === undefined || (modeNameOf(plan) === 'sweep' && commandLoadOf(plan)))
@@ -70,6 +71,8 @@ export async function startClientProgram(
       sessions: concurrency * (modeTraitsOf(plan).mayDuplicateRequests ? 2 : 1),
       operationTimeoutMs,
       readyTimeoutMs,
+      // A client of a running cluster may need the host's sockets, such as an ssh agent's.
+      sharesHost: sharesHost && !plan.roles?.some(({ external }) => external),
       log,
     }),
   );

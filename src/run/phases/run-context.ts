@@ -46,6 +46,8 @@ export interface RunContext {
   readonly signal: AbortSignal;
   /** Ends everything immediately. */
   readonly stopNow: AbortSignal;
+  /** Ends the run with this error, as the loss of its cluster does. */
+  readonly fail: (error: unknown) => void;
   /** Whether nodes and time are simulated. */
   readonly isVirtual: boolean;
   /** Errors from the user's code; absent if the system and the workload are built in. */

@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import { compileClockProgram } from '../../../test/support/clock-programs.ts';
 import { hasProgram, isAvailable } from '../../../test/support/needs.ts';
 import { nodeIds } from '../../core/model/ids.ts';
-import { unconfined } from '../../core/host/confinement.ts';
+import { unguarded } from '../../core/host/confinement.ts';
 import { scratchFolder } from '../../core/host/scratch-folder.ts';
 import { hostDate } from '../../core/time.ts';
 import { startNodeProcess } from '../process/node-process.ts';
@@ -181,7 +181,7 @@ describe.runIf(canRun)('a C program with a skewed clock', { timeout: 30_000 }, (
     const address = { host: '127.0.0.1', port: 1, others: {} };
     const command = { node, file: dates, arguments: [], environment: {}, address, ...places };
     const started = startNodeProcess(
-      { ...command, confinement: unconfined.demoNode },
+      { ...command, confinement: unguarded('tool') },
       supervisor,
       clocks.launcher,
     );

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { present } from '../../core/data/present.ts';
 import { environmentError } from '../../core/errors.ts';
-import { unconfined } from '../../core/host/confinement.ts';
+import { unguarded } from '../../core/host/confinement.ts';
 import { startUserProgram } from '../../core/host/user-program.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { nameOfRole } from '../../core/model/roles.ts';
@@ -82,7 +82,7 @@ async function builtImage(
   const build = startUserProgram({
     command: ['docker', 'build', '--quiet', ...flags, resolve(context)],
     environment: process.env,
-    confinement: unconfined.imageBuild,
+    confinement: unguarded('tool'),
     lifetime: 'foreground',
     stdio: ['ignore', 'pipe', 'pipe'],
   });

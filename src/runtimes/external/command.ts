@@ -9,7 +9,7 @@ import { randomUUID } from 'node:crypto';
 import { closeSync, fstatSync, openSync, readSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { environmentError, messageOf } from '../../core/errors.ts';
-import { unconfined } from '../../core/host/confinement.ts';
+import { unguarded } from '../../core/host/confinement.ts';
 import { runUserProgramAtExit, startUserProgram } from '../../core/host/user-program.ts';
 import type { Command, FaultLedger } from '../../core/seams/external.ts';
 import { commandLine } from '../../core/text/shell-quoting.ts';
@@ -46,7 +46,7 @@ export const runCommandAtExit = (command: Command, timeoutMs: number): void =>
 const faultProgram = (command: Command) => ({
   command,
   environment: process.env,
-  confinement: unconfined.faultCommand,
+  confinement: unguarded('faultCommand'),
   lifetime: 'beyond-the-run' as const,
 });
 

@@ -1,6 +1,6 @@
 /**
- * Gives a process a root folder that shows this host's files with the node's mounts on top. This is
- * not a sandbox: all other paths lead to the real files.
+ * Gives a process a root folder that shows this host's files with the node's mounts on top. All
+ * other paths lead to the real files, or to the node's view of them (`views.ts`).
  *
  * A mount point such as `/var/lib/shop` must not be created on the host. So the nearest existing
  * folder, `/var/lib`, is replaced by a stand-in: a folder of the run, into which each real entry is

@@ -4,7 +4,7 @@
  * whatever its size. All overlays are in the mount namespace of one holder process, so they survive
  * a node's kill, and nodes that share one also share its file locks.
  */
-import { mkdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
+import { mkdirSync, statSync, symlinkSync } from 'node:fs';
 import { execa } from 'execa';
 import { isPrivileged, joinUserNamespace, userNamespaceFlags } from '../../core/host/privileges.ts';
 import { environmentError } from '../../core/errors.ts';
@@ -12,6 +12,7 @@ import { isWithin } from '../../core/host/paths.ts';
 import { holdNamespaces } from '../supervisor/namespace-holder.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
 import { copyFiles } from './copy.ts';
+import { mountsOfHost } from './host-mounts.ts';
 import type { MountStore } from './layout.ts';
 
 /**
@@ -64,14 +65,7 @@ async function tryOverlay(
 
 /**
  * Whether anything is mounted below the folder. An overlay would hide it, and `node_modules` is
- * such a mount in many development containers. The mount point is the fifth field of mountinfo,
- * with octal escapes.
+ * such a mount in many development containers.
  */
 const hasMountsBelow = (folder: string): boolean =>
-  readFileSync('/proc/self/mountinfo', 'utf8')
-    .split('\n')
-    .map((line) => line.split(' ')[4] ?? '')
-    .map((path) =>
-      path.replaceAll(/\\(\d{3})/g, (_, code: string) => String.fromCodePoint(parseInt(code, 8))),
-    )
-    .some((path) => path !== folder && isWithin(path, folder));
+  mountsOfHost().some(({ point }) => point !== folder && isWithin(point, folder));

@@ -1,5 +1,5 @@
 /** Temporary folders of runs. A folder's name identifies the process that owns it. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { chmodSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { hasControllerEnded, thisController } from './controller.ts';
 import { releaseUnusedLocks } from './lock.ts';
@@ -36,4 +36,18 @@ export const abandonedFolders = (): string[] =>
 export const ownerOfFolder = (path: string): string =>
   basename(path).slice(0, basename(path).lastIndexOf(separator));
 
-export const removeFolder = (path: string): void => rmSync(path, { recursive: true, force: true });
+/** Programs leave folders without write permission, as Go does in its cache of modules. */
+export function removeFolder(path: string): void {
+  try {
+    rmSync(path, { recursive: true, force: true });
+  } catch {
+    unlockFolders(path);
+    rmSync(path, { recursive: true, force: true });
+  }
+}
+
+function unlockFolders(folder: string): void {
+  chmodSync(folder, 0o700);
+  for (const entry of readdirSync(folder, { withFileTypes: true }))
+    if (entry.isDirectory()) unlockFolders(join(folder, entry.name));
+}

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { present } from '../../core/data/present.ts';
-import { unconfined } from '../../core/host/confinement.ts';
+import { unguarded } from '../../core/host/confinement.ts';
 import { clientsHost, type NodeId } from '../../core/model/ids.ts';
 import { hostnameOf, nodesOnOneHost } from '../../core/model/node-addresses.ts';
 import { clientPortsOf, hostNamesOf, roleAt } from '../../core/model/roles.ts';
@@ -13,6 +13,7 @@ import { assertionsFolder, withAssertions } from '../assertions/real-nodes.ts';
 import type { Boot } from '../disks/machines.ts';
 import type { PrivateFiles } from '../files/private-files.ts';
 import { startMountsOf } from '../files/start-mounts.ts';
+import type { Views } from '../files/views.ts';
 import { demoEnvironment, launchSpec } from '../launch-spec.ts';
 import type { AddressPlan } from '../network/address-plan.ts';
 import { nodeFlags } from '../node-flags.ts';
@@ -26,6 +27,7 @@ import { hasHostsFiles, underHostsFile, withGuardAsResolver } from './hosts-file
 import { commandWithAddresses, environmentWithAddresses } from './names-as-addresses.ts';
 import { inBoot } from './new-boot.ts';
 import type { NodeCommand } from './node-process.ts';
+import { kindOfNode, viewOfNode } from './node-views.ts';
 import type { NodeMemory } from './shared-memory.ts';
 
 /** The folder that serves as the node's disk. */
@@ -62,6 +64,7 @@ export function nodeCommandOf(
 
 interface StartSettings {
   readonly version?: Version;
+  readonly views?: Views | undefined;
   readonly files?: PrivateFiles;
   /** Present after a power loss. */
   readonly boot?: Boot | undefined;
@@ -86,7 +89,7 @@ function demoCommand(
     addressPlan.link({ from: node, to }),
   ]);
   return {
-    confinement: unconfined.demoNode,
+    confinement: unguarded('tool'),
     file: process.execPath,
     arguments: [...nodeFlags, fileURLToPath(module)],
     environment: demoEnvironment(spec, node, {
@@ -108,7 +111,7 @@ function serverCommand(
   addressPlan: AddressPlan,
   { node, folder, dataFolder }: Common,
   temporaryFolder: string,
-  { version, files, boot, memory }: StartSettings,
+  { version, views, files, boot, memory }: StartSettings,
 ): Command {
   // Each start creates the node's temporary folder.
   const restart = existsSync(temporaryFolder) ? ({ isRestart: true } as const) : {};
@@ -153,10 +156,11 @@ function serverCommand(
       mounts: startMountsOf(files?.layout, node, dataFolder),
     },
   };
+  const kind = kindOfNode(spec, node);
   if (!hasHostsFiles())
     return {
       ...common,
-      confinement: { network: [], mounts: [], variables: 'checked-together' },
+      confinement: { kind, network: [], mounts: [], variables: 'checked-together' },
       ...withoutHostsFile(spec, node, command, environment, ipAddressOf),
       ...present({ workingFolder: files?.workingFolders?.get(node) ?? workingFolder }),
     };
@@ -180,14 +184,17 @@ function serverCommand(
     ...hidingSockets(spec),
     ...(root ?? []),
   ]);
-  const network = [...prefix, ...(ownMemory?.enter ?? []), ...(root ? files!.namespace : [])];
+  const view = viewOfNode(spec, node);
+  const inView = views && view ? views.enter(view) : [];
+  const outer = ownMemory?.enter ?? views?.namespace(workingFolder ?? '.') ?? [];
+  const network = [...prefix, ...outer, ...(root ? files!.namespace : [])];
   const [file, ...args] = command;
   return {
     ...common,
     file: file!,
     arguments: args,
     environment,
-    confinement: { network, mounts, variables: 'checked-together' },
+    confinement: { kind, network, mounts: [...inView, ...mounts], variables: 'checked-together' },
     ...present({ workingFolder }),
   };
 }

@@ -22,7 +22,7 @@ export function hostUseOf(
   node: StartedNode | undefined,
   storage: RunStorage,
   hasOwnNetwork: boolean,
-): HostUse {
+): Omit<HostUse, 'hasPrivateFiles'> {
   if (node === undefined || process.platform !== 'linux') return { files: [], ports: [] };
   const own = [...storage.folders, ...storage.copies].map((folder) => realPath(resolve(folder)));
   const ignored = [...own, '/dev', '/proc', '/sys'];

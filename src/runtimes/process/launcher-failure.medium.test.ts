@@ -2,7 +2,7 @@ import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { unconfined } from '../../core/host/confinement.ts';
+import { unguarded } from '../../core/host/confinement.ts';
 import { nodeId } from '../../core/model/ids.ts';
 import { notLaunched } from '../running-node.ts';
 import { superviseRun } from '../supervisor/supervisor.ts';
@@ -15,7 +15,7 @@ async function exitUnder(launcher: (folder: string) => readonly string[]) {
   const failures: Error[] = [];
   const command = {
     node: nodeId(1),
-    confinement: unconfined.demoNode,
+    confinement: unguarded('tool'),
     file: 'false',
     arguments: [],
     environment: {},

@@ -35,6 +35,7 @@ import { addressPlanWithExternal } from '../external/address-plan.ts';
 import { externalLauncher } from '../external/node.ts';
 import { keepVolumes } from '../files/keep-volumes.ts';
 import { privateFilesOf, type PrivateFiles } from '../files/private-files.ts';
+import type { Views } from '../files/views.ts';
 import { directHealthChecks } from '../health.ts';
 import { injectHostFaults, type HostFaultInjector } from '../host-faults.ts';
 import { markDisks } from '../leftovers/disks.ts';
@@ -61,6 +62,7 @@ import { hasHostsFiles, noHostsFile } from './hosts-file.ts';
 import { linkBypassChecks } from './link-bypass.ts';
 import { whyNoNewClock } from './new-boot.ts';
 import { startNodeProcess, type NodeCommand, type NodeProcess } from './node-process.ts';
+import { openNodeViews, viewOfNode } from './node-views.ts';
 import { addOutsideHosts } from './outside-hosts.ts';
 import { addressPlanForServices, forbidsNetworks } from './service-ports.ts';
 import { openSharedMemory, type SharedMemory } from './shared-memory.ts';
@@ -156,7 +158,7 @@ async function openBackend(
   const programFaults = hostFaultsOfPrograms(spec);
   const clocks = resources.use(await clocksOfServers(spec));
   const machines = new Machines(spec, network && silentLossIn(network));
-  const { files, disks, memory, memoryGap } = await openStorage(
+  const { views, files, disks, memory, memoryGap } = await openStorage(
     spec,
     supervisor,
     { ...addressPlan, machines },
@@ -180,7 +182,7 @@ async function openBackend(
         names?.launchPlan ?? addressPlan,
         node,
         supervisor.temporaryFolder,
-        { version, files, boot, memory: await memory?.of(node, boot) },
+        { version, views, files, boot, memory: await memory?.of(node, boot) },
       );
       if (network) addOutsideHosts(spec, node);
       await names?.beforeStart(node, join(nodeFolder(runFolder, node), 'hosts'));
@@ -221,12 +223,15 @@ async function openBackend(
       hasOtherStorage: !usesEnv(system),
       dataFiles: (node) => dataFilesOf(spec, disks, node),
       foreignPathOf: (node) => (paths) => foreignPathIn(paths, storageOf(node)),
-      hostUseOf: (node) => hostUseOf(processes.get(node), storageOf(node), isolated),
+      hostUseOf: (node) => ({
+        ...hostUseOf(processes.get(node), storageOf(node), isolated),
+        hasPrivateFiles: views !== undefined && viewOfNode(spec, node) !== undefined,
+      }),
       // In a separate network, a node has no way around the links.
       ...(network ? inOwnNetwork(network) : linkBypassChecks(spec, addressPlan, processes)),
       toxiproxy: proxy,
       ...clientMembers(spec, (node) => addressPlan.client(node)),
-      lost: launcherFailed.signal,
+      lost: AbortSignal.any([launcherFailed.signal, ...(views ? [views.full] : [])]),
     },
   };
 }
@@ -245,6 +250,7 @@ async function openOwnNetwork(
 }
 
 interface Storage {
+  readonly views: Views | undefined;
   readonly memory: SharedMemory | undefined;
   /** Says why a power loss cannot empty the nodes' shared memory. */
   readonly memoryGap: string | undefined;
@@ -253,9 +259,9 @@ interface Storage {
 }
 
 /**
- * Prepares the servers' shared memory and private files, and their FUSE disks if the run has disk
- * faults. The mount namespaces are nested in that order. `toxiproxyIn` is the command prefix that
- * enters Toxiproxy's network.
+ * Prepares the servers' views, shared memory and private files, and their FUSE disks if the run has
+ * disk faults. The mount namespaces are nested in that order. `toxiproxyIn` is the command prefix
+ * that enters Toxiproxy's network.
  */
 async function openStorage(
   spec: ClusterSpec,
@@ -266,11 +272,19 @@ async function openStorage(
 ): Promise<Storage> {
   const diskOf = (node: NodeId): string => dataFolderOf(spec, node);
   const whyNoMounts = whyNoMountsFor(spec);
+  const mayHaveViews = startsServers(spec) && whyNoMounts === undefined;
+  const views = resources.use(
+    mayHaveViews ? await openNodeViews(spec, supervisor, toxiproxyIn) : undefined,
+  );
+  resources.defer(async () => {
+    if (await views?.check()) spec.onPrivateWrites?.();
+  });
+  const inViews = [...toxiproxyIn, ...(views?.namespace('.') ?? [])];
   const opened = startsServers(spec)
-    ? (whyNoMounts ?? (await openSharedMemory(spec, supervisor, toxiproxyIn)))
+    ? (whyNoMounts ?? (await openSharedMemory(spec, supervisor, inViews)))
     : undefined;
   const memory = typeof opened === 'string' ? undefined : resources.use(opened);
-  const outer = [...toxiproxyIn, ...(memory?.namespace ?? [])];
+  const outer = memory ? [...toxiproxyIn, ...memory.namespace] : inViews;
   const files = await privateFilesOf(spec, supervisor, outer, diskOf, whyNoMounts);
   if (spec.keepDisks && files.layout)
     resources.defer(() => keepVolumes(files.layout!, spec.runFolder));
@@ -281,7 +295,7 @@ async function openStorage(
       ? `a power loss cannot empty the nodes' /dev/shm and IPC objects, which are the host's (${opened})`
       : undefined;
   if (memoryGap !== undefined) spec.warn?.(memoryGap);
-  return { memory, memoryGap, files, disks };
+  return { views, memory, memoryGap, files, disks };
 }
 
 const runStorageOf = (

@@ -2,7 +2,7 @@
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
-import { unconfined } from '../../core/host/confinement.ts';
+import type { UserProgram } from '../../core/host/user-program.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { ClusterSpec, Runtime } from '../../core/seams/runtime.ts';
 import { visibleLine } from '../../core/text/visible-text.ts';
@@ -16,6 +16,7 @@ import { markDisks } from '../leftovers/disks.ts';
 import { nodeFolder } from '../nodes.ts';
 import { dataFolderOf } from '../process/commands.ts';
 import { startNodeProcess, type NodeProcess } from '../process/node-process.ts';
+import { confineToView } from '../files/views.ts';
 import { superviseRun, type Supervisor } from '../supervisor/supervisor.ts';
 import { stdioCluster, stdioSettingsOf, type StdioCluster } from './cluster.ts';
 import { deliveryOf } from './deliveries.ts';
@@ -30,23 +31,37 @@ export const withStdioNodes = (runtime: Runtime, onDelivery: OnDelivery): Runtim
   start: (spec, signal) =>
     spec.system.stdio === undefined
       ? runtime.start(spec, signal)
-      : startCluster(spec, async (resources) => openBackend(spec, onDelivery, resources), signal),
+      : startCluster(spec, (resources) => openBackend(spec, onDelivery, resources), signal),
 });
 
 export const echoToTerminal = (line: string): void =>
   void process.stderr.write(`${visibleLine(redactor().text(line))}\n`);
 
-function openBackend(
+async function openBackend(
   spec: ClusterSpec,
   onDelivery: OnDelivery,
   resources: AsyncDisposableStack,
-): Backend {
+): Promise<Backend> {
   const { runFolder, topology } = spec;
   const settings = stdioSettingsOf(spec);
   const command = executableOf(settings.command);
   for (const node of topology.nodes) mkdirSync(nodeFolder(runFolder, node), { recursive: true });
   if (!spec.keepDisks) markDisks(runFolder);
   const supervisor = resources.use(superviseRun(runFolder));
+  const full = new AbortController();
+  const confinement = await confineToView(
+    {
+      kind: 'maelstromNode',
+      owner: 'the nodes',
+      sharesHost: spec.sharesHost,
+      command,
+      workingFolder: '.',
+      real: [runFolder],
+      onFull: (error) => full.abort(error),
+    },
+    supervisor,
+    resources,
+  );
   for (const node of settings.echoed.has('stderr') ? topology.nodes : [])
     resources.use(
       echoLog(writableLog(join(nodeFolder(runFolder, node), 'stderr.log')), (line) =>
@@ -66,8 +81,9 @@ function openBackend(
       () => interpreterHint(command[0]!),
     ),
   );
+  const lost = AbortSignal.any([cluster.members.lost, full.signal]);
   return {
-    launch: async (node) => launch(spec, node, command, cluster, supervisor),
+    launch: async (node) => launch(spec, node, { command, confinement }, cluster, supervisor),
     foldersOf: (node) => ({ disk: dataFolderOf(spec, node) }),
     health: { clock: hostClock, status: cluster.status },
     async emptyDisk(node) {
@@ -77,7 +93,7 @@ function openBackend(
     },
     clocks: undefined,
     disks: undefined,
-    cluster: { clock: hostClock, ...cluster.members },
+    cluster: { clock: hostClock, ...cluster.members, lost },
   };
 }
 
@@ -90,7 +106,7 @@ const lineCharactersMax = 2 ** 26;
 function launch(
   spec: ClusterSpec,
   node: NodeId,
-  [file, ...args]: readonly string[],
+  { command: [file, ...args], confinement }: Pick<UserProgram, 'command' | 'confinement'>,
   cluster: StdioCluster,
   supervisor: Supervisor,
 ): NodeProcess {
@@ -98,7 +114,7 @@ function launch(
   const started = startNodeProcess(
     {
       node,
-      confinement: unconfined.maelstromNode,
+      confinement,
       file: file!,
       arguments: args,
       environment: { [dataVariable]: dataFolder },

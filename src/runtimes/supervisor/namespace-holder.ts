@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { execa } from 'execa';
 import { joinUserNamespace } from '../../core/host/privileges.ts';
+import { commandLine } from '../../core/text/shell-quoting.ts';
 import type { Supervisor } from './supervisor.ts';
 
 export interface NamespaceHolder {
@@ -20,9 +21,10 @@ export async function holdNamespaces(
   prefix: readonly string[],
   supervisor: Pick<Supervisor, 'started' | 'ended'>,
   description: string,
+  waiting = 'read end',
 ): Promise<NamespaceHolder | string> {
   // The holder prints a line once the namespaces exist, and then waits for its input to end.
-  const [file, ...args] = [...prefix, 'sh', '-c', 'echo; read end'];
+  const [file, ...args] = [...prefix, 'sh', '-c', `echo; ${waiting}`];
   const holder = execa(file, args, { detached: true, reject: false });
   const { pid } = holder;
   if (pid === undefined) return `${file} could not be started`;
@@ -41,20 +43,42 @@ export async function holdNamespaces(
 }
 
 /**
- * A command prefix that enters the mount namespace of a process, and the `others` named. That
- * resets the working folder, so a shell changes back to it.
+ * Holds a pid namespace, and a mount namespace with its /proc. The first process ignores SIGCHLD,
+ * so that the kernel reaps the daemons which it adopts, and no signal from within can end it. In a
+ * container that hides parts of /proc, the kernel allows no new one, and the container's stays.
  */
-export const inMountsOf = (
+export function holdProcesses(
+  prefix: readonly string[],
+  supervisor: Pick<Supervisor, 'started' | 'ended'>,
+): Promise<NamespaceHolder | string> {
+  const unshare = ['unshare', '--mount', '--pid', '--fork', '--kill-child'];
+  const withProc = ['sh', '-c', 'mount -n -t proc proc /proc 2>/dev/null; exec "$@"', 'dsp'];
+  const command = [...prefix, ...unshare, ...withProc];
+  return holdNamespaces(command, supervisor, 'processes', 'exec env --ignore-signal=CHLD cat');
+}
+
+/** With `pid`, nsenter stays as the program's parent, and passes its exit status or signal on. */
+const namespaceFiles = { ipc: 'ipc', pid: 'pid_for_children' } as const;
+
+/**
+ * A command prefix that enters the mount namespace of a process, and the `others` named. That
+ * resets the working folder, so a shell changes to `workingFolder`, or back to the earlier one.
+ */
+export function inMountsOf(
   pid: number,
-  workingFolder: string,
-  ...others: readonly 'ipc'[]
-): readonly string[] => [
-  'nsenter',
-  ...joinUserNamespace(pid),
-  `--mount=/proc/${pid}/ns/mnt`,
-  ...others.map((kind) => `--${kind}=/proc/${pid}/ns/${kind}`),
-  'sh',
-  '-c',
-  'cd "$0" && exec "$@"',
-  resolve(workingFolder),
-];
+  workingFolder: string | undefined,
+  ...others: readonly (keyof typeof namespaceFiles)[]
+): readonly string[] {
+  const enter = [
+    'nsenter',
+    ...joinUserNamespace(pid),
+    `--mount=/proc/${pid}/ns/mnt`,
+    ...others.map((kind) => `--${kind}=/proc/${pid}/ns/${namespaceFiles[kind]}`),
+    'sh',
+    '-c',
+    'cd "$0" && exec "$@"',
+  ];
+  return workingFolder === undefined
+    ? ['sh', '-c', `exec ${commandLine(enter)} "$PWD" "$@"`, 'dsp']
+    : [...enter, resolve(workingFolder)];
+}

@@ -13,7 +13,7 @@ import {
   recordRun,
   temporaryFolderOf,
 } from '../leftovers/run-record.ts';
-import { unconfined } from '../../core/host/confinement.ts';
+import { unguarded } from '../../core/host/confinement.ts';
 import { startReaper } from '../reaper.ts';
 import { groupState } from './group.ts';
 import { startNodeProcess } from '../process/node-process.ts';
@@ -30,7 +30,7 @@ const start = (name: string, supervisor: Supervisor, nodeFolder = folder) =>
   startNodeProcess(
     {
       node: nodeId(1),
-      confinement: unconfined.demoNode,
+      confinement: unguarded('tool'),
       file: process.execPath,
       arguments: [program(name)],
       environment: {},

@@ -1,10 +1,10 @@
 /** Decides whether the test command gets a separate network. The nodes' runtime does not matter. */
 import { spawnSync } from 'node:child_process';
 import { environmentError } from '../../core/errors.ts';
-import { isPrivileged } from '../../core/host/privileges.ts';
 import type { NetworkChoice } from '../../core/model/plan.ts';
 import { hasExternalRoles } from '../../core/model/roles.ts';
 import type { System } from '../../core/seams/system.ts';
+import { asCallingUser } from '../files/views.ts';
 import { namespaceFailure } from '../network/namespace-failure.ts';
 import { noNetworks } from '../network/namespaces/available.ts';
 import { underHostsFile } from '../process/hosts-file.ts';
@@ -18,15 +18,6 @@ export function whyNotIsolated(system: System, choice: NetworkChoice): string | 
     throw environmentError(`cannot give the test command a separate network: ${why}`);
   return why;
 }
-
-/**
- * Without privileges, mounts are made as root of a user namespace. This prefix then restores the
- * user's ids, because Chromium and PostgreSQL refuse to run as root.
- */
-export const asCallingUser = (): readonly string[] =>
-  isPrivileged || process.getuid!() === 0
-    ? []
-    : ['unshare', `--map-user=${process.getuid!()}`, `--map-group=${process.getgid!()}`, '--'];
 
 /** Why the command cannot get private mounts, found out by trying it; undefined if it can. */
 export function noTestMounts(): string | undefined {

@@ -1,23 +1,26 @@
 /**
- * The sandbox of a project's own commands: a closed network, and a private view of the files. They
- * are written for a developer's machine, so there is no fallback without either.
+ * The sandbox of a project's own commands: a closed network, a private view of the files, and
+ * processes of its own. They are written for a developer's machine, so there is no fallback.
  */
 import { mkdirSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { environmentError } from '../../core/errors.ts';
 import type { Confinement } from '../../core/host/confinement.ts';
+import type { ProgramKind } from '../../core/host/program-kinds.ts';
 import type { BlockedTarget } from '../../core/model/blocked-calls.ts';
 import type { OutsideAddress } from '../../core/model/outside.ts';
 import type { Address } from '../../core/seams/system.ts';
+import type { LimitWatch } from '../files/view-limit.ts';
+import { asCallingUser, openViews } from '../files/views.ts';
 import { placeholderAddress } from '../network/egress/names.ts';
 import { type EgressPolicy, egressPolicy } from '../network/egress/policy.ts';
 import { noNetworks, requirements } from '../network/namespaces/available.ts';
+import { holdNamespaces, holdProcesses, inMountsOf } from '../supervisor/namespace-holder.ts';
 import { superviseRun, type Supervisor } from '../supervisor/supervisor.ts';
 import { hidingServerSockets } from '../user-databases/host-sockets.ts';
-import { asCallingUser, noTestMounts } from './available.ts';
+import { noTestMounts } from './available.ts';
 import { withOwnNames } from './mounts.ts';
 import { boundary, openClosedNetwork } from './network.ts';
-import { openPrivateView } from './private-view.ts';
 
 /** Connections to `host` and `port` lead to `target`, an address of this host. */
 export interface SandboxRoute extends Address {
@@ -34,9 +37,11 @@ export interface ClosedSandboxSpec {
 }
 
 export interface ClosedSandbox extends AsyncDisposable {
+  /** For commands that see each other's processes, and no others. */
   readonly confinement: Confinement;
-  /** The same for a program that sees only its descendants, so that `killall` hits no other. */
+  /** For a program that is the first process of its own pid namespace, which ends with it. */
   readonly withOwnProcesses: Confinement;
+  readonly files: Pick<LimitWatch, 'full' | 'check'>;
   /** Its temporary folder is the only one that dsp and the commands share. */
   readonly supervisor: Supervisor;
   /** Where dsp can read the files as the commands see them. */
@@ -63,25 +68,43 @@ export async function openClosedSandbox(spec: ClosedSandboxSpec): Promise<Closed
   const network = starting.use(
     await openClosedNetwork(supervisor, spec.warn, async () => policyOf(spec)),
   );
-  const inner = withOwnNames(network.names, supervisor.temporaryFolder, hidingServerSockets());
-  const view = await openPrivateView(
-    { workingFolder: spec.workingFolder, outer: network.prefix, inner },
-    supervisor,
+  const { workingFolder } = spec;
+  const owner = 'the commands';
+  const wanted = { owner, names: [owner], workingFolders: [workingFolder], real: [] };
+  const views = starting.use(
+    required(await openViews({ ...wanted, outer: network.prefix }, supervisor)),
   );
-  const confined = (...prefix: string[]): Confinement => ({
+  const names = withOwnNames(network.names, supervisor.temporaryFolder, hidingServerSockets());
+  const toView = [...network.prefix, ...views.namespace(workingFolder), ...views.enter(owner)];
+  const mounts = required(await holdNamespaces([...toView, ...names], supervisor, 'mounts'));
+  const inView = inMountsOf(mounts.pid, workingFolder);
+  const processes = required(await holdProcesses([...network.prefix, ...inView], supervisor));
+  const confined = (kind: ProgramKind, prefix: readonly string[]): Confinement => ({
+    kind,
     network: network.prefix,
-    mounts: [...view.prefix, ...prefix, ...asCallingUser()],
+    mounts: [...prefix, ...asCallingUser()],
     variables: 'unchecked',
   });
+  const asFirstProcess = ['unshare', '--pid', '--fork', '--kill-child', '--mount-proc'];
   const started = starting.move();
   return {
-    confinement: confined(),
-    withOwnProcesses: confined('unshare', '--pid', '--fork', '--kill-child', '--mount-proc'),
+    confinement: confined('loadCommand', inMountsOf(processes.pid, workingFolder, 'pid')),
+    withOwnProcesses: confined('startScript', [...inView, ...asFirstProcess]),
+    files: views,
     supervisor,
-    root: view.root,
+    root: `/proc/${mounts.pid}/root`,
     blocked: () => network.blocked(),
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };
+}
+
+/** A string says why this host lacks that part of the sandbox. */
+function required<Part extends object>(part: Part | string): Part {
+  if (typeof part !== 'string') return part;
+  throw environmentError(
+    `cannot give the command private files and processes: ${part.trim().split('\n')[0]}`,
+    'that needs pid namespaces and overlay mounts, which ordinary users have since Linux 5.11; or use dsp container',
+  );
 }
 
 function policyOf({ routes, outside }: ClosedSandboxSpec): EgressPolicy {

@@ -3,11 +3,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { userNamespaceFlags } from '../../core/host/privileges.ts';
+import { asCallingUser } from '../files/views.ts';
 import { placeholderAddress } from '../network/egress/names.ts';
 import { withoutNames } from '../process/commands.ts';
 import { underHostsFile, withGuardAsResolver } from '../process/hosts-file.ts';
 import { hidingSockets } from '../user-databases/host-sockets.ts';
-import { asCallingUser, noTestMounts } from './available.ts';
+import { noTestMounts } from './available.ts';
 import type { SandboxSpec } from './spec.ts';
 
 export const isolatedMounts = (

@@ -31,7 +31,7 @@ export async function openTestSandbox(
   const variables = variableCheck(spec, why);
   const started = starting.move();
   return {
-    confinement: { network: network?.prefix ?? [], mounts, variables },
+    confinement: { kind: 'testCommand', network: network?.prefix ?? [], mounts, variables },
     supervisor,
     end: (group) => endTests(group, supervisor.tagOf(testCommandName)),
     async reportBlocked() {

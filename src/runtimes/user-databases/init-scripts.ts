@@ -9,8 +9,11 @@ import { relative } from 'node:path';
 import type { Variables } from '../../core/host/confinement.ts';
 import { userNamespaceFlags } from '../../core/host/privileges.ts';
 import { usageError } from '../../core/errors.ts';
+import { outsideSockets } from '../../core/model/outside.ts';
 import type { Confine } from '../../core/seams/role.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
+import { openViews } from '../files/views.ts';
+import type { Supervisor } from '../supervisor/supervisor.ts';
 import { envFilesIn } from './env-files.ts';
 import { hidingSockets } from './host-sockets.ts';
 import { describeStray, type Guarded, howToAllow, strayAddresses } from './stray-addresses.ts';
@@ -22,8 +25,8 @@ type Spec = Guarded & Pick<ClusterSpec, 'warn'>;
  * their server through a Unix socket, so they get no network unless the system has outside hosts.
  */
 export const confineInitFiles =
-  (spec: Spec): Confine =>
-  (paths, variables = {}) => {
+  (spec: Spec, supervise: () => Supervisor): Confine =>
+  async (paths, variables = {}, folders) => {
     if (paths.length === 0) return [];
     const needsNetwork = spec.system.outside?.some((address) => 'host' in address) === true;
     const flags = ['--mount', ...(needsNetwork ? [] : ['--net']), ...userNamespaceFlags];
@@ -36,8 +39,25 @@ export const confineInitFiles =
       if (scripts.length === 0 && Object.keys(variables).length > 0) scripts.push(paths[0]!);
       for (const path of scripts) checkScript(spec, path, variables, why);
     }
-    return hasNamespaces ? ['unshare', ...flags, ...hidingSockets(spec)] : [];
+    if (!hasNamespaces) return [];
+    const view = await viewFor(spec, folders, supervise());
+    return [...view, 'unshare', ...flags, ...hidingSockets(spec)];
   };
+
+/** The scripts were written for an image, so they must not change this host's files. */
+async function viewFor(
+  { system }: Spec,
+  folders: readonly string[],
+  supervisor: Supervisor,
+): Promise<readonly string[]> {
+  const owner = 'the init scripts';
+  const real = [...folders, ...outsideSockets(system.outside)];
+  // Nothing watches the limit, because a script that fails is an error and never a verdict.
+  const views = await openViews({ owner, names: [owner], workingFolders: ['.'], real }, supervisor);
+  if (typeof views === 'string') return [];
+  views[Symbol.dispose]();
+  return [...views.namespace(), ...views.enter(owner)];
+}
 
 /**
  * Throws if the script's code, its variables or a `.env` file has a stray address, and warns

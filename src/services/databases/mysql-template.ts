@@ -3,7 +3,7 @@
  * images do, which each node starts from.
  */
 import { mkdirSync, symlinkSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { environmentError, usageError } from '../../core/errors.ts';
 import { scratchFolder } from '../../core/host/scratch-folder.ts';
 import { cachedTemplate } from '../../core/host/template-cache.ts';
@@ -50,8 +50,14 @@ export async function mysqlTemplate(
   const version = await versionOf(server, signal);
   const inputs = { ...content, init: initDigest(content.init), server, version };
   return cachedTemplate('mysql', inputs, async (dataFolder) => {
-    const guarded = guardInitFiles(guards, initFiles(content.init), content.variables);
     using scratch = scratchFolder();
+    const folders = [scratch.path, dirname(dataFolder)];
+    const guarded = await guardInitFiles(
+      guards,
+      initFiles(content.init),
+      content.variables,
+      folders,
+    );
     const command = serverCommand(server, content.settings, dataFolder, scratch.path);
     const inScratch = { signal, workingFolder: scratch.path };
     // Step 1: create the system tables.

@@ -69,8 +69,14 @@ export async function postgresTemplate(
   const version = await versionOf(server, signal);
   const inputs = { ...content, init: initDigest(content.init), server, version, locale };
   return cachedTemplate('postgres', inputs, async (dataFolder) => {
-    const guarded = guardInitFiles(guards, initFiles(content.init), content.variables);
     using scratch = scratchFolder();
+    const folders = [scratch.path, dirname(dataFolder)];
+    const guarded = await guardInitFiles(
+      guards,
+      initFiles(content.init),
+      content.variables,
+      folders,
+    );
     const { user, database } = content.account;
     const environment = {
       ...postgresImageVariables(content.account),

@@ -7,7 +7,7 @@ import { statSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { environmentError, usageError } from '../../core/errors.ts';
-import { type Confinement, unconfined } from '../../core/host/confinement.ts';
+import { type Confinement, unguarded } from '../../core/host/confinement.ts';
 import {
   type Lifetime,
   type ProgramSupervisor,
@@ -33,14 +33,18 @@ export interface Setup {
 
 export type InitGuards = Pick<PrepareContext, 'confine' | 'supervise'>;
 
-/** The part of a `Setup` under which these init files may run. Throws if one is refused. */
-export function guardInitFiles(
+/**
+ * The part of a `Setup` under which these init files may run, and write to `folders`. Rejects if
+ * one is refused.
+ */
+export async function guardInitFiles(
   { confine, supervise }: InitGuards,
   paths: readonly string[],
   variables: Environment | undefined,
-): Pick<Setup, 'prefix' | 'supervisor'> {
+  folders: readonly string[],
+): Promise<Pick<Setup, 'prefix' | 'supervisor'>> {
   if (paths.length === 0) return {};
-  return { prefix: confine?.(paths, variables) ?? [], supervisor: supervise?.() };
+  return { prefix: (await confine?.(paths, variables, folders)) ?? [], supervisor: supervise?.() };
 }
 
 export interface ProgramResult {
@@ -171,10 +175,10 @@ exec "$@" </dev/null 3<&-`;
 function start(command: readonly string[], setup: Setup, lifetime: Lifetime) {
   const { environment, path = [], workingFolder, prefix } = setup;
   const PATH = [...path, process.env['PATH']].join(delimiter);
-  // The prefix is one `unshare`, which creates both the network and the mounts.
+  // The prefix creates both the network and the mounts.
   const confinement: Confinement = prefix
-    ? { network: prefix, mounts: [], variables: 'checked-together' }
-    : unconfined.databaseTool;
+    ? { kind: 'initScript', network: prefix, mounts: [], variables: 'checked-together' }
+    : unguarded('tool');
   const child = startUserProgram({
     command,
     environment: { ...withoutConnections(process.env), PATH, ...environment },

@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { closeSync, openSync, readSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
-import { unconfined } from '../../core/host/confinement.ts';
+import { unguarded } from '../../core/host/confinement.ts';
 import { startUserProgram } from '../../core/host/user-program.ts';
 import { type SteppingTools, processRuntimeHint } from './build.ts';
 
@@ -101,7 +101,7 @@ export class Conductor implements AsyncDisposable {
     const child = startUserProgram({
       command: [...conductorCommand, ...command],
       environment,
-      confinement: unconfined.simulatedDatabase,
+      confinement: unguarded('tool'),
       lifetime: 'until-stdin-closes',
       stdio: 'pipe',
       launcher,

@@ -88,6 +88,10 @@ export class CommandRunner {
       until,
       onLine,
     );
+    // A command that has run out of room has not found a bug.
+    const { files } = this.#sandbox;
+    if (failure !== undefined) await files.check();
+    files.full.throwIfAborted();
     return {
       command,
       node,
@@ -140,7 +144,8 @@ export class CommandRunner {
     );
     if (isKilled) {
       signalNode(child.pid!, 'SIGTERM');
-      await Promise.race([exited, wait(killGraceMs, undefined, { ref: false })]);
+      // dsp's own launcher exits at once, but the command keeps the output open until it ends.
+      await Promise.race([read, wait(killGraceMs, undefined, { ref: false })]);
       signalNode(child.pid!, 'SIGKILL');
       await exited;
     }

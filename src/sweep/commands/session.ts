@@ -48,6 +48,7 @@ export async function openCommandHost(run: ActiveRun): Promise<CommandHost> {
       warn: (line) => run.warn?.(line),
     }),
   );
+  sandbox.files.full.addEventListener('abort', () => run.fail(sandbox.files.full.reason));
   const quiet = starting.use(new QuietPeriods(sandbox.supervisor.temporaryFolder));
   const started = starting.move();
   return {

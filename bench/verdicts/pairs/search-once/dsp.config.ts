@@ -9,6 +9,8 @@ const store = defineSystem({
     DATA: dataFolder,
     MARKER: options['marker'] ?? '',
   }),
+  // The marker must outlast its cluster.
+  privateFiles: false,
   ports: { client: 8080 },
   offers: ['get', 'put', 'compare-and-set'],
   connect: connectToRegisters,

@@ -17,6 +17,7 @@ export function openTrialRun(finished: ActiveRun, settings: TrialSettings): Acti
       program,
       signal,
       stopNow,
+      fail: finished.fail,
       isVirtual: false,
       onStart() {},
       ...settings,

@@ -1,0 +1,14 @@
+/** The `dsp doctor` check of whether nodes and clients can be kept from signalling other processes. */
+import { whyNoSignalScope } from '../../core/host/signal-scope.ts';
+import type { DoctorProbe } from './probe.ts';
+
+export const probeSignals: DoctorProbe = async () => {
+  const why = whyNoSignalScope();
+  return why === undefined
+    ? { status: 'ok', description: 'nodes and clients can signal only their own descendants' }
+    : {
+        status: 'warn',
+        description: `nodes and clients can signal your other processes: ${why}`,
+        remedy: 'if one ends processes by name, use dsp container or --runtime docker',
+      };
+};
