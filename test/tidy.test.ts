@@ -70,7 +70,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   'src/network': base,
   'src/config': src('core redaction'),
   'src/compose/project': src('core'),
-  'src/compose/procfile': src('core config/definitions compose'),
+  'src/compose/procfile': src('core redaction config/definitions compose'),
   'src/compose/roles': src('core sql config/definitions compose services/databases'),
   'src/config/maelstrom': [...src('core'), 'workloads'],
   'src/config/definitions': [
@@ -121,7 +121,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'checkers',
   ],
   'src/cli': ['src', ...registries, 'node_modules/@oclif/plugin-autocomplete'],
-  'src/cli/init': src('core sql wire config compose'),
+  'src/cli/init': src('core sql redaction wire config compose'),
   // The public API, in one file.
   src: ['src', 'checkers', 'workloads'],
 };

@@ -29,6 +29,7 @@ import {
   privateFolderMounts,
   withAlias,
 } from './local-files.ts';
+import { fillingLines, secretVariables } from './local-secrets.ts';
 import { memberScript, type Seed } from './member-script.ts';
 import { parseProcfile } from './procfile.ts';
 
@@ -96,7 +97,11 @@ export function localCluster(
       ...privateFolderMounts(options.privateFolders ?? [], folder),
       ...fileMounts(`localCluster(): ${name}`, files, folder),
     ];
-    return { command, mounts: withAlias(mounts, folder, options.folderAlias) };
+    const script = fillingLines(member.files ?? {}, folder) + command[2]!;
+    return {
+      command: command.with(2, script),
+      mounts: withAlias(mounts, folder, options.folderAlias),
+    };
   });
   const otherNames = (name: string): string =>
     Object.keys(members[name]!.others ?? {})
@@ -128,6 +133,7 @@ export function localCluster(
       ...variables,
       ...(lines.has(id) && { PORT: String(procfilePort(id, lines)) }),
       ...options.environment,
+      ...secretVariables(options.secrets ?? {}, folder),
       DATA_FOLDER: dataFolder,
       PROJECT_FOLDER: folder,
     }),

@@ -7,6 +7,7 @@ import { is, isNonEmptyString } from '../../config/definitions/check-definition.
 import { usageError } from '../../core/errors.ts';
 import { homeFolder } from '../../core/host/home.ts';
 import { isWithin } from '../../core/host/paths.ts';
+import type { SecretSource } from '../../core/model/secret-source.ts';
 import type { HostMount } from '../../core/seams/role.ts';
 
 export interface LocalOptions {
@@ -14,6 +15,11 @@ export interface LocalOptions {
   readonly folder?: string | URL;
   /** Variables for all the commands, besides those of dsp's shell [none]. */
   readonly environment?: Readonly<Record<string, string>>;
+  /**
+   * Further variables, each read when the cluster starts and hidden in the results: a `variable` of
+   * dsp's shell, a `variable` in a `file` such as `.env`, or the text of a `file` [none].
+   */
+  readonly secrets?: Readonly<Record<string, SecretSource>>;
   /** Another path at which they find `folder`, for files that name it so [none]. */
   readonly folderAlias?: string;
 }

@@ -5,6 +5,7 @@ import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 import { usageError } from '../../core/errors.ts';
 import { fillInMark } from '../../core/seams/client-bug.ts';
 import { fileMounts, type LocalOptions, pathOf, pathsSchema, withAlias } from './local-files.ts';
+import { fillingLines, secretVariables } from './local-secrets.ts';
 
 export interface LocalJob {
   /** Lines for the shell, which run in order. One that fails is repeated for 30 seconds. */
@@ -26,8 +27,18 @@ export function localJob(job: LocalJob, options: LocalOptions = {}): RoleDefinit
     job: true,
     dependsOn: job.dependsOn,
     workingFolder: folder,
-    command: ['sh', '-c', script, 'set-up', ...job.commands],
-    environment: { ...options.environment, PROJECT_FOLDER: folder },
+    command: [
+      'sh',
+      '-c',
+      fillingLines(job.files ?? {}, folder) + script,
+      'set-up',
+      ...job.commands,
+    ],
+    environment: () => ({
+      ...options.environment,
+      ...secretVariables(options.secrets ?? {}, folder),
+      PROJECT_FOLDER: folder,
+    }),
     mounts: () => withAlias(files, folder, options.folderAlias),
   };
 }
