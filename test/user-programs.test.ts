@@ -15,6 +15,7 @@ const starters: Readonly<Record<string, string>> = {
   'cli/container/run-in-container': 'docker run',
   'cli/doctor/programs': 'installed tools, for their versions',
   'cli/recording-summary': 'git',
+  'core/host/git': 'git',
   'core/host/other-user': 'unshare, setpriv',
   'core/host/signal-scope': 'a trial of Landlock',
   'core/host/user-program': "users' programs",

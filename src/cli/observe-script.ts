@@ -6,6 +6,7 @@ import type { ObservedStart } from '../core/model/observed-start.ts';
 import { observeStart } from '../runtimes/observation/observe-start.ts';
 import { clientKindNamed } from './init/cluster/clients/choice.ts';
 import { keepsData } from './init/cluster/observed/analysis.ts';
+import { privateFolder } from './init/cluster/observed/references.ts';
 import { savedFolder } from './init/cluster/observed/saved-files.ts';
 import { alreadyExists, newConfigPath } from './init/write-config.ts';
 import { listenForInterruption } from './interruption.ts';
@@ -29,8 +30,10 @@ export async function observeForInit(
     throw usageError(`--${other} cannot be combined with a script, which starts a cluster`);
   if (flags.client !== undefined) clientKindNamed(flags.client);
   newConfigPath(folder, true);
-  const saved = join(folder, savedFolder);
-  if (existsSync(saved)) throw alreadyExists(saved, 'remove it to generate it again');
+  const saved = [savedFolder, privateFolder]
+    .map((name) => join(folder, name))
+    .find((path) => existsSync(path));
+  if (saved !== undefined) throw alreadyExists(saved, 'remove it to generate it again');
   using interruption = listenForInterruption(() => printMessage('stopping the script'));
   const signal = interruption.graceful;
   printMessage('running the script in a sandbox, until it has started nothing new for a while');

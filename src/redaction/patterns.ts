@@ -27,6 +27,10 @@ export const mayHaveFormat = (text: string): boolean => anyFormat.test(text);
 export const hasCredential = (text: string): boolean =>
   mayHaveFormat(text) && (text.search(urlPassword) >= 0 || text.search(formats) >= 0);
 
+/** Replaces JSON Web Tokens and vendors' keys. Unlike a URL's password, none is a mere default. */
+export const replaceIssuedKeys = (text: string, replacement: string): string =>
+  text.replace(formats, replacement);
+
 /** Hides the secrets that have a well-known format, such as a URL's password or an API key. */
 export function hideFormats(text: string, hide: Hide): string {
   if (!mayHaveFormat(text)) return text;

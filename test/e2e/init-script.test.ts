@@ -1,6 +1,16 @@
 /** `dsp init -- SCRIPT`: what it drafts from a start script runs, and what it refuses. */
-import { cpSync, existsSync, globSync, readdirSync, readFileSync, renameSync } from 'node:fs';
-import { join } from 'node:path';
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  globSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+} from 'node:fs';
+import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { canServeDisks } from '../support/served-disk.ts';
@@ -11,6 +21,7 @@ import { ownProject, type OwnProject } from '../support/own-project.ts';
 
 const fixture = new URL('../fixtures/observed-cluster', import.meta.url);
 const secret = 'correct-horse-battery';
+const withoutToken = ['env', '-u', 'API_TOKEN'];
 const full = { tags: 'full', timeout: 240_000 };
 
 let project: OwnProject;
@@ -30,12 +41,11 @@ const dsp = (folder: string, args: readonly string[], prefix: readonly string[] 
     reject: false,
     stdin: 'ignore',
     all: true,
-    env: { CI: 'true', NO_COLOR: '1', API_TOKEN: secret },
+    env: { CI: 'true', NO_COLOR: '1', API_TOKEN: secret, OTHER_TOKEN: `other-${secret}` },
   });
 
 /** Drafts the store, and fills in the paths of the client's two requests. */
-async function drafted(script: string, prefix?: readonly string[]) {
-  const folder = newCopy();
+async function drafted(script: string, prefix?: readonly string[], folder = newCopy()) {
   const { exitCode, all } = await dsp(folder, ['init', '--', 'sh', '-c', script], prefix);
   expect(exitCode, all).toBe(0);
   const config = join(`store-${copies}`, 'dsp.config.mts');
@@ -49,6 +59,12 @@ async function expectToRun(folder: string, prefix?: readonly string[]): Promise<
   expect(exitCode, all).toBe(0);
   expect(all).toMatch(/✓ calls[^]*✓ cut[^]*✓ restart[^]*✓ data/);
 }
+
+const textOfFiles = (folder: string, pattern: string | string[]): string =>
+  globSync(pattern, { cwd: folder, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => readFileSync(resolve(folder, parentPath, name), 'utf8'))
+    .join('\n');
 
 const isRunning = async (command: string): Promise<boolean> =>
   (await execa('ps', ['-eo', 'args'])).stdout.split('\n').includes(command);
@@ -70,16 +86,83 @@ describe.runIf(hasNetworks && hasProgram('strace', 'strace'))('dsp init with a s
     );
   });
 
-  test('copies no secret of the shell or of .env', full, async () => {
+  test('secrets are read again at each start, and reach no file', full, async () => {
     const folder = newCopy();
-    project.write(`store-${copies}/.env`, 'API_TOKEN=from-the-env-file\n');
-    const script = 'echo "$API_TOKEN" >seen; . ./.env; OLD=$(cat seen) API_TOKEN=$API_TOKEN ./dev*';
+    project.write(`store-${copies}/.env`, 'OLD_TOKEN=from-the-env-file\n');
+    const script = '. ./.env; OLD=$OLD_TOKEN ./dev-cluster.sh';
+    const { text, output } = await drafted(script, undefined, folder);
+    expect(text).toContain(`OLD="$OLD_TOKEN" node server.mjs`);
+    // The servers start only if they get both values.
+    const check = `if (settings.token + process.env.OLD !== atob('${btoa(`${secret}rotated-value`)}')) process.exit(1);`;
+    appendFileSync(join(folder, 'server.mjs'), check);
+    expect((await dsp(folder, ['try'])).exitCode).not.toBe(0);
+    project.write(`store-${copies}/.env`, 'OLD_TOKEN=rotated-value\n');
+    await expectToRun(folder);
+    rmSync(join(folder, '.env'));
+    expect(textOfFiles(folder, '**') + output).not.toMatch(
+      new RegExp(`${secret}|from-the-env|rotated-value`),
+    );
+    expect(textOfFiles(folder, '{dsp.config.mts,dsp-files/**}')).not.toContain(folder);
+    const { exitCode, all } = await dsp(folder, ['try']);
+    expect(exitCode, all).toBe(64);
+    expect(all).toMatch(/the secret OLD_TOKEN has no value[^]*add OLD_TOKEN to .\/.env/);
+  });
+
+  test.runIf(hasProgram('git', 'git'))(
+    'what is derived from a secret stays out of git',
+    full,
+    async () => {
+      const folder = newCopy();
+      const git = (...args: string[]) => execa('git', args, { cwd: folder });
+      await git('init');
+      project.write(`store-${copies}/.git/info/exclude`, 'local.yml\n');
+      project.write(`store-${copies}/local.yml`, 'store:\n  phrase: purple monkey dishwasher\n');
+      mkdirSync(join(project.folder, `home-${copies}`));
+      project.write(`home-${copies}/.gitconfig`, '[acme]\n\tseed = Zq81mmPlanted0One\n');
+      const prefix = ['env', `HOME=${project.folder}/home-${copies}`, 'FLAVOUR=mintchocchip'];
+      const script = `export SEED=$(git config acme.seed | gzip -n | base32 -w0)
+      API_TOKEN=$(node -p '[...Buffer.from(process.env.FLAVOUR)].map((b) => b ^ 42).join(" ")') ./dev*
+      node admin.mjs 8001 /phrase "$(sed -n 's/.*phrase: //p' local.yml | tr 'a-z ' A-Z_)"`;
+      project.write(`store-${copies}/up.sh`, script);
+      const { output } = await drafted('. ./up.sh', prefix, folder);
+      expect(output).toMatch(/not in git +dsp-private\//);
+      const { stdout } = await git('ls-files', '--others', '--exclude-standard');
+      const committed = textOfFiles(folder, stdout.split('\n'));
+      expect(committed).toContain('localCluster');
+      for (const derived of ['D6FQQAAAAAAAAAADRMVL', '71 67 68 94', 'PURPLE_MONKEY']) {
+        expect(textOfFiles(folder, 'dsp-private/**')).toContain(derived);
+        expect(committed + output).not.toContain(derived);
+      }
+      await expectToRun(folder, prefix);
+    },
+  );
+
+  test('a configuration with a secret in a path stays out of git', full, async () => {
+    const listen = `node -e "require('net').createServer().listen(8001); fs.writeFileSync('db', '')"`;
+    const script = `d=$(echo $API_TOKEN | sha1sum | head -c 12); mkdir $d; cd $d; ${listen} &`;
+    const { folder, output } = await drafted(script);
+    expect(output).toMatch(/not in git +the configuration/);
+    expect(textOfFiles(folder, '.gitignore')).toContain('\n/dsp.config.mts\n');
+  });
+
+  test('members that exit are named, with their last lines', full, async () => {
+    const listen = `require('net').createServer().listen(process.argv[1])`;
+    const script = `for port in 8001 $API_TOKEN/x; do node -e "${listen}" $port >/dev/null 2>&1 & done`;
+    const folder = newCopy();
     const { exitCode, all } = await dsp(folder, ['init', '--', 'sh', '-c', script]);
-    expect(exitCode, all).toBe(0);
-    const files = globSync(['dsp.config.mts', 'dsp-files/**/*.json'], { cwd: folder });
-    const written = files.map((file) => readFileSync(join(folder, file), 'utf8')).join('');
-    expect(written).toContain('"token": "FILL-IN"');
-    expect(written + all).not.toMatch(new RegExp(`${secret}|from-the-env-file`));
+    expect(exitCode, all).toBe(64);
+    expect(all).toMatch(/\[secret]\/x' exited with 1; its last lines:[^]*Error: listen E/);
+    expect(all).toContain('started 2 servers, of which 1 exited');
+    expect(all).not.toContain(secret);
+    expect(readdirSync(folder)).toEqual(readdirSync(fixture));
+  });
+
+  test.runIf(hasProgram('compiler', 'gcc'))('a program may use LeakSanitizer', full, async () => {
+    const folder = newCopy();
+    const input = 'int main(void) { return 0; }';
+    await execa('gcc', '-fsanitize=address -xc -o tool -'.split(' '), { cwd: folder, input });
+    const { text } = await drafted('./tool && ./dev-cluster.sh', undefined, folder);
+    expect(text).not.toContain('detect_leaks');
   });
 
   test('a script may never end, and needs no root', full, async ({ skip }) => {
@@ -90,9 +173,9 @@ describe.runIf(hasNetworks && hasProgram('strace', 'strace'))('dsp init with a s
   });
 
   test('a set-up with a generated id is kept as initial data', full, async () => {
-    const { folder, text, output } = await drafted('./dev-cluster.sh by-id');
+    const { folder, text, output } = await drafted('./dev-cluster.sh by-id', withoutToken);
     expect(output).toContain('got an id that differs at each start');
-    expect(text).toContain('initialData');
+    expect(text).toMatch(/initialData: .*'dsp-files\/n1.tar.gz'/);
     expect(text).not.toContain('localJob');
     await expectToRun(folder);
   });
@@ -127,7 +210,10 @@ describe.runIf(hasNetworks && hasProgram('strace', 'strace'))('dsp init with a s
     ['echo no such file >&2; exit 3', /no such file[^]*failed: it exited with 3/],
     ['echo done', /done[^]*left no server/],
     ['PATH=/none; docker compose up', /docker: .*not found[^]*needs Docker/],
-    ['set -u; echo $API_TOKEN', /withholds the shell's secrets.*API_TOKEN=test/],
+    ['set -u; n=OTHER; eval echo \\$${n}_TOKEN', /withholds secrets .*env OTHER_TOKEN=/],
+    ['echo $API_TOKEN | sha1sum; exit 1', /^ +\[secret] +-$/m],
+    ['echo stopping; kill -HUP $$', /stopping[^]*failed: it was ended by SIGHUP/],
+    [`node -e "net.connect(8009, '127.0.0.1')"`, /nothing listened at localhost:8009/],
   ] as const)('`%s` is refused with its last lines', full, async ([script, message]) => {
     const folder = newCopy();
     const { exitCode, all } = await dsp(folder, ['init', '--', 'sh', '-c', script]);

@@ -18,6 +18,7 @@ export type Need =
   | 'etcd'
   | 'ext4'
   | 'xfs'
+  | 'git'
   | 'go'
   | 'histories'
   | 'java'

@@ -86,6 +86,9 @@ export class Init extends DspCommand {
     const outcome = script && (await observeForInit(script, folder, flags));
     if (typeof outcome === 'number') return outcome;
     await using observed = outcome;
+    const { addEnvironment } = await import('../../redaction/current.ts');
+    // All output hides the secrets that the redactor knows.
+    addEnvironment([resolve(folder)]);
     const given = { kind, openapi, compose, procfile, client, observed };
     const mayAsk = !observed && isatty(0) && isatty(2) && !process.env['CI'];
     const options =

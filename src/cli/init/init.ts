@@ -21,9 +21,10 @@ import {
   ownServerRows,
   stockServerRow,
 } from './next-steps.ts';
+import { readProjectFile } from './project-files.ts';
 import type { InitRow } from './row.ts';
 import { type InitOptions, type ProjectSurvey, surveyProject } from './survey.ts';
-import { newConfigPath, writeConfig } from './write-config.ts';
+import { newConfigPath, secretMark, writeConfig } from './write-config.ts';
 import { exampleNamed, writeExample } from './write-example.ts';
 import type { CiService } from './workflow-text.ts';
 import { newWorkflow, writeWorkflow } from './write-workflow.ts';
@@ -51,8 +52,17 @@ export function init(
     server === undefined
       ? draft(folder, surveyed, options, dspPackage)
       : copyExample(folder, surveyed, { value: server, from: '--server' }, dspPackage);
-  return { written, rows: [...brokenRows(surveyed), ...rows] };
+  return { written, rows: [...brokenRows(surveyed), ...rows, ...secretRows(written)] };
 }
+
+const secretRows = (paths: readonly string[]): InitRow[] =>
+  paths
+    .filter((path) => readProjectFile(path)?.includes(secretMark))
+    .map((path) => [
+      'next',
+      `replace ${secretMark} in ${path}`,
+      'dsp copies no secret; read it from the environment',
+    ]);
 
 function draft(
   folder: string,

@@ -6,7 +6,7 @@ import { folderWith, fullHost } from './folder.fixture.ts';
 import { serviceSettings } from './service-settings.ts';
 import { surveyProject } from './survey.ts';
 import { printLiteral } from './typescript.ts';
-import { writeConfig } from './write-config.ts';
+import { secretMark, writeConfig } from './write-config.ts';
 
 const holders: string[] = [];
 afterEach(() => {
@@ -97,6 +97,22 @@ describe('the generated configuration', () => {
     ['Some_KV.2', 'some-kv-2'],
   ])('a folder %s makes a system %s', (folder, name) => {
     expect(written({}, folder).survey.name).toBe(name);
+  });
+});
+
+describe('a draft goes through the redactor', () => {
+  const draftFor = (argument: string, files: Record<string, string> = {}): string =>
+    written({ 'package.json': `{"scripts":{"start":"node kv.js ${argument}"}}`, ...files }).text;
+
+  test('an issued key is not copied, even from a committed file', () => {
+    expect(draftFor(`ghp_${'a1'.repeat(18)}`)).toContain(`'kv.js', '${secretMark}'`);
+  });
+
+  test('a secret of .env is not copied in any known encoding', () => {
+    const env = { '.env': 'ADMIN_PASSWORD=made-up-4-tests\n' };
+    const encoded = Buffer.from('made-up-4-tests').toString('hex');
+    expect(draftFor(encoded, env)).toContain(`'kv.js', '${secretMark}'`);
+    expect(draftFor(encoded)).toContain(encoded);
   });
 });
 

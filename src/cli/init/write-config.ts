@@ -1,8 +1,11 @@
 /** Writes the scaffold of a configuration into a folder; never overwrites a file. */
-import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { appendFileSync, existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
 import { configFileNames } from '../../config/load.ts';
 import { environmentError, messageOf, usageError } from '../../core/errors.ts';
+import { realPath } from '../../core/host/paths.ts';
+import { fillInMark } from '../../core/seams/client-bug.ts';
+import { DraftRedactor } from '../../redaction/drafts/draft-redactor.ts';
 import { connectionVariables } from './added-role.ts';
 import { jobsFileBeside, overrideText } from './compose-jobs.ts';
 import { composeScaffold } from './compose-scaffold.ts';
@@ -42,15 +45,34 @@ function secondFileText(surveyed: ProjectSurvey, system: ComposeSystem): string 
   return overrideText(compose, services, jobs, hosts, added);
 }
 
+/** What a draft has in place of a secret that was about to be copied. */
+export const secretMark = `${fillInMark}-SECRET`;
+
+/** Text is redacted. Bytes are a script's files, each of which has been placed by its origin. */
 export function writeNew(path: string, content: string | Uint8Array, mode?: number): string {
   try {
     mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, content, { flag: 'wx', mode });
+    const redacted =
+      typeof content === 'string'
+        ? new DraftRedactor(realPath(resolve(dirname(path)))).redact(content, secretMark)
+        : content;
+    writeFileSync(path, redacted, { flag: 'wx', mode });
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === 'EEXIST') throw alreadyExists(path);
     throw environmentError(`${path} cannot be written: ${messageOf(cause)}`, undefined, cause);
   }
   return path;
+}
+
+/** Adds the file to the `.gitignore` beside it, and then writes it as it is. */
+export function writeIgnored(path: string, text: string): string {
+  const list = join(dirname(path), '.gitignore');
+  try {
+    appendFileSync(list, `\n# It may have a secret.\n/${basename(path)}\n`);
+  } catch (cause) {
+    throw environmentError(`${list} cannot be written: ${messageOf(cause)}`, undefined, cause);
+  }
+  return writeNew(path, Buffer.from(text), 0o600);
 }
 
 /**

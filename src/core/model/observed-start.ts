@@ -16,9 +16,15 @@ export interface ProgramRun {
   readonly pids: Set<number>;
   /** An exit status or a signal. A daemon has one, although a fork of it still runs. */
   status: number | string | undefined;
+  /** When the last of its processes ended. */
+  endedAt: number | undefined;
   /** What it read from standard input. */
   input: string;
+  /** The end of what it wrote to standard output and error, with one character for each byte. */
+  output: string;
   readonly bound: BoundPort[];
+  /** Those that it has asked for, with or without success. */
+  readonly wantedPorts: Set<number>;
   /** The last moment at which it connected to a port or to the path of a socket. */
   readonly connected: Map<number | string, number>;
   readonly read: Set<string>;
@@ -29,6 +35,8 @@ export interface ProgramRun {
   readonly madeFolders: Set<string>;
   readonly removed: Set<string>;
   readonly synced: Set<string>;
+  /** What it could not rename, because the kernel saw two file systems. */
+  readonly unmoved: Set<string>;
 }
 
 export interface BoundPort {
@@ -51,22 +59,26 @@ export interface ObservedServer {
   readonly isDaemon: boolean;
 }
 
-export interface ObservedStart {
+/** What is known of a script even if it has failed. */
+export interface ObservedScript {
   /** Where the script ran, without symbolic links. */
   readonly folder: string;
   readonly command: readonly string[];
   /** The variables with which the script began. */
   readonly environment: ReadonlyMap<string, string>;
-  /** Values of the shell and of `.env` that no draft may have. */
-  readonly secrets: readonly string[];
+  /** The paths that it ran, read, moved or linked before it had replaced their content. */
+  readonly originals: ReadonlySet<string>;
   /** In the order of their starts. */
   readonly runs: readonly ProgramRun[];
   readonly servers: readonly ObservedServer[];
-  /** The programs that had not ended before the servers were stopped. */
-  readonly unfinished: ReadonlySet<ProgramRun>;
   /** The folder below which all files are as the script and the stopped servers left them. */
   readonly root: string;
-  /** These entries of a folder as a `.tar.gz`; undefined if it is too large, or has a secret. */
+}
+
+export interface ObservedStart extends ObservedScript {
+  /** The programs that had not ended before the servers were stopped. */
+  readonly unfinished: ReadonlySet<ProgramRun>;
+  /** These entries of a folder as a `.tar.gz`; undefined if it is too large. */
   archive(folder: string, entries: readonly string[]): Uint8Array | undefined;
 }
 

@@ -5,19 +5,15 @@ import { gzipSync } from 'node:zlib';
 const unpackedBytesMax = 2 ** 30;
 const packedBytesMax = 20 * 2 ** 20;
 
-/** A `.tar.gz` of the folder with these entries. Undefined if it is too large, or has a secret. */
-export function archiveOf(
-  folder: string,
-  entries: readonly string[],
-  secrets: readonly string[],
-): Uint8Array | undefined {
+/** A `.tar.gz` of the folder with these entries. Undefined if it is too large. */
+export function archiveOf(folder: string, entries: readonly string[]): Uint8Array | undefined {
   const options = '--sparse --owner=0 --group=0 --numeric-owner --no-recursion --null'.split(' ');
   const { status, stdout } = spawnSync('tar', ['-cf', '-', ...options, '-T', '-'], {
     cwd: folder,
     input: ['.', ...entries.map((entry) => `./${entry}`)].join('\0'),
     maxBuffer: unpackedBytesMax,
   });
-  if (status !== 0 || secrets.some((secret) => stdout.includes(secret))) return undefined;
+  if (status !== 0) return undefined;
   const packed = gzipSync(stdout);
   return packed.length > packedBytesMax ? undefined : packed;
 }

@@ -1,23 +1,23 @@
 /** Runs a project's start script once, and records what it starts (ADR 57). */
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { parseEnv } from 'node:util';
 import { environmentError, usageError } from '../../core/errors.ts';
-import { isFolder, realPath } from '../../core/host/paths.ts';
+import type { Variables } from '../../core/host/confinement.ts';
+import { requireGitFor } from '../../core/host/git.ts';
+import { realPath } from '../../core/host/paths.ts';
 import {
+  type ObservedScript,
   type ObservedServer,
   type ObservedStart,
   titleOf,
 } from '../../core/model/observed-start.ts';
-import { visibleLine } from '../../core/text/visible-text.ts';
-import { redactor } from '../../redaction/current.ts';
-import { mayBeSecretVariable } from '../../redaction/server-command.ts';
+import { unrelatedSecrets } from '../../redaction/drafts/private-values.ts';
 import { openClosedSandbox, requireClosedSandbox } from '../test-sandbox/closed-sandbox.ts';
 import { archiveOf } from './archive.ts';
+import { exitedServersOf } from './exited-servers.ts';
+import { judgeOutcome } from './outcome.ts';
 import { Patience } from './patience.ts';
-import { refusalOf } from './refusal.ts';
 import { TracedScript } from './traced-script.ts';
 
 export interface ObservationSpec {
@@ -30,13 +30,10 @@ export interface ObservationSpec {
 }
 
 const pollMs = 250;
-const lineLengthMax = 300;
 const minutesMax = 10;
 /** Servers write some of what they have learned, such as their peers, only once a minute. */
 const lingerSeconds = 65;
 const stopSecondsMax = 20;
-/** A shorter value, such as `1`, would match unrelated text. */
-const secretLengthMin = 6;
 
 /** Throws a usage error if the script starts no cluster. Disposal discards all that it wrote. */
 export async function observeStart(
@@ -46,7 +43,8 @@ export async function observeStart(
   const folder = realPath(spec.folder);
   requireClosedSandbox();
   requireStrace();
-  const { environment, withheld, secrets } = variablesFor(folder);
+  requireGitFor(folder);
+  const withheld = unrelatedSecrets(folder, command);
   await using resources = new AsyncDisposableStack();
   const sandbox = resources.use(
     await openClosedSandbox({
@@ -57,31 +55,35 @@ export async function observeStart(
       warn: report,
     }),
   );
-  const script = resources.use(new TracedScript(command, folder, environment, sandbox));
+  const script = resources.use(
+    new TracedScript(command, folder, variablesFor(folder, withheld), sandbox),
+  );
   const servers = await untilStarted(script, spec);
-  const { runs } = script.log;
-  const lastLines = script.lastLines.map((line) => redactor().text(line));
-  const blocked = await sandbox.blocked();
-  const refusal = refusalOf({ command, runs, servers, lastLines, blocked, withheld });
-  if (refusal !== undefined) {
-    report(lastLines.length === 0 ? 'it printed nothing' : 'its last lines:');
-    for (const line of lastLines) report(`  ${visibleLine(line.slice(0, lineLengthMax))}`);
-    throw refusal;
-  }
+  const { runs, originals } = script.log;
+  const environment = runs[0]?.environment ?? new Map<string, string>();
+  const { root } = sandbox;
+  const observed: ObservedScript = { folder, command, environment, originals, runs, servers, root };
+  const judge = async (running: readonly ObservedServer[]): Promise<void> => {
+    const exited = exitedServersOf(runs, running);
+    const facts = {
+      exited,
+      withheld,
+      lastLines: script.lastLines,
+      blocked: await sandbox.blocked(),
+    };
+    judgeOutcome({ ...observed, ...facts, servers: running }, report);
+  };
+  await judge(servers);
   const start: ObservedStart = {
-    folder,
-    command,
-    environment: runs[0]!.environment,
-    secrets,
-    runs,
-    servers,
+    ...observed,
     unfinished: new Set(runs.filter(({ pids }) => pids.size > 0)),
-    root: sandbox.root,
-    archive: (path, entries) => archiveOf(sandbox.root + path, entries, secrets),
+    archive: (path, entries) => archiveOf(root + path, entries),
   };
   if (spec.keepsData(start)) {
     report(`waiting ${lingerSeconds} s for the servers to write their set-up to disk`);
     await follow(script, lingerSeconds, () => false, spec.signal);
+    const running = script.servers();
+    if (running.length < servers.length) await judge(running);
   }
   await stopServers(script, servers, spec.signal);
   const kept = resources.move();
@@ -98,27 +100,14 @@ function requireStrace(): void {
     );
 }
 
-/** A secret that the script never gets cannot reach its files, in any encoding. */
-function variablesFor(folder: string) {
-  const isSecret = ([name, value = '']: [string, string | undefined]): boolean =>
-    mayBeSecretVariable(name, value);
-  const shell = Object.entries(process.env);
-  const envFile = join(folder, '.env');
-  const hasEnvFile = existsSync(envFile) && !isFolder(envFile);
-  const ofFile = Object.entries(hasEnvFile ? parseEnv(readFileSync(envFile, 'utf8')) : {});
-  const withheld = shell.filter(isSecret);
-  const secrets = [...withheld, ...ofFile.filter(isSecret)]
-    .map(([, value]) => value!)
-    .filter((value) => value.length >= secretLengthMin && !existsSync(value));
-  for (const secret of secrets) redactor().addSecret(secret);
-  const given = Object.fromEntries(shell.filter((each) => !withheld.includes(each)));
-  return {
-    // No proxy of the shell can be reached from the sandbox.
-    environment: { ...given, PWD: folder, no_proxy: '*' },
-    withheld: withheld.map(([name]) => name).filter((name) => name !== 'PWD'),
-    secrets,
-  };
-}
+const variablesFor = (folder: string, withheld: readonly string[]): Variables => ({
+  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !withheld.includes(name))),
+  PWD: folder,
+  // No proxy of the shell can be reached from the sandbox.
+  no_proxy: '*',
+  // LeakSanitizer fails in a program that is already traced.
+  LSAN_OPTIONS: `${process.env['LSAN_OPTIONS'] ?? ''}:detect_leaks=0`,
+});
 
 async function untilStarted(
   script: TracedScript,

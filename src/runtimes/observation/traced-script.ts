@@ -2,7 +2,6 @@
 import type { ChildProcess } from 'node:child_process';
 import { closeSync, openSync, readSync } from 'node:fs';
 import { join } from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
 import type { Variables } from '../../core/host/confinement.ts';
 import { readLines } from '../../core/host/output-lines.ts';
 import { startUserProgram } from '../../core/host/user-program.ts';
@@ -10,11 +9,10 @@ import type { ObservedServer } from '../../core/model/observed-start.ts';
 import { cpuSecondsOfTree, groupMembersOf, signalAll } from '../supervisor/group.ts';
 import { procFile } from '../supervisor/process-table.ts';
 import type { ClosedSandbox } from '../test-sandbox/closed-sandbox.ts';
+import { keepLine } from './last-lines.ts';
 import { openSocketsOf, serversAmong } from './servers.ts';
 import { StartLog } from './start-log.ts';
 import { traceOptions, TraceParser } from './trace-format.ts';
-
-const linesMax = 15;
 
 /** Input stays open and empty: at its end, a script that waits for a key would stop its cluster. */
 const withOpenInput = ['sh', '-c', 'mkfifo "$0" && exec "$@" <>"$0"'];
@@ -53,14 +51,9 @@ export class TracedScript implements Disposable {
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     for (const output of [this.#child.stdout!, this.#child.stderr!])
-      void readLines(output, (line) => this.#keep(line));
-    this.#child.on('error', ({ message }) => this.#keep(message));
+      void readLines(output, (line) => keepLine(this.lastLines, line));
+    this.#child.on('error', ({ message }) => keepLine(this.lastLines, message));
     this.#child.on('close', () => (this.hasEnded = true));
-  }
-
-  #keep(raw: string): void {
-    const line = stripVTControlCharacters(raw).split('\r').findLast(Boolean)?.trimEnd();
-    if (line && this.lastLines.push(line) > linesMax) this.lastLines.shift();
   }
 
   /** Adds the new lines of the trace to the log. */

@@ -29,6 +29,8 @@ export interface NodesDraft extends Draft {
   /** The file that describes the nodes. */
   readonly from: string;
   readonly usesDocker: boolean;
+  /** Its lines cannot be separated from a secret, so the configuration must stay out of git. */
+  readonly isPrivate?: boolean;
   /** Undefined for a server that dsp does not know. */
   readonly product: Product | undefined;
   /** The commands, variables and configuration files of the members, where these are known. */

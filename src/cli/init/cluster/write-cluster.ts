@@ -5,7 +5,7 @@ import { clusterSteps } from '../next-steps.ts';
 import type { InitRow } from '../row.ts';
 import type { ProjectSurvey } from '../survey.ts';
 import { quotedSource } from '../typescript.ts';
-import { alreadyExists, newConfigPath, writeNew } from '../write-config.ts';
+import { alreadyExists, newConfigPath, writeIgnored, writeNew } from '../write-config.ts';
 import { clientDraft, type ClientKind } from './clients/choice.ts';
 import { findGrpcApi, servesGrpc } from './clients/grpc-api.ts';
 import { composeNodes } from './compose/nodes.ts';
@@ -53,7 +53,11 @@ export function writeCluster(
     ([label]) => (label === 'next' ? 'steps' : 'found'),
   );
   return {
-    written: Array.from(files, ([path, { content, mode }]) => writeNew(path, content, mode)),
+    written: Array.from(files, ([path, { content, mode }]) =>
+      path === configPath && nodes.isPrivate
+        ? writeIgnored(path, text)
+        : writeNew(path, content, mode),
+    ),
     rows: [
       ['system', surveyed.name, nodes.from],
       ...productRows(surveyed, nodes),

@@ -1,8 +1,10 @@
 /** What follows from an observed start, before any of it is written as a configuration. */
 import type { ObservedServer, ObservedStart } from '../../../../core/model/observed-start.ts';
+import { Origins } from '../../../../redaction/drafts/origins.ts';
 import { dataOf, type ServerData } from './data-folders.ts';
 import { ObservedFiles } from './files.ts';
 import { type Observation, settingsOf } from './members.ts';
+import { References } from './references.ts';
 import { type ObservedRoles, rolesOf } from './roles.ts';
 import { SavedFiles } from './saved-files.ts';
 import { type SetUp, setUpOf } from './set-up.ts';
@@ -15,8 +17,11 @@ export interface Analysis extends Observation, ObservedRoles {
 
 export function analysisOf(start: ObservedStart): Analysis {
   const files = new ObservedFiles(start);
-  const observation = { start, files, saved: new SavedFiles(start, files) };
-  const roles = rolesOf(start.servers);
+  const origins = new Origins(start);
+  const references = new References(start, origins);
+  const saved = new SavedFiles(start, files, origins, references);
+  const observation = { start, files, origins, references, saved };
+  const roles = rolesOf(start.servers, (word) => origins.isPublic(word));
   const servers = roles.roles.flatMap(({ members }) => [...members.values()]);
   const settings = new Map(servers.map((server) => [server, settingsOf(server, observation)]));
   const data = new Map(

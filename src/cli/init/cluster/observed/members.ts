@@ -7,6 +7,7 @@ import {
   type ObservedStart,
   type ProgramRun,
 } from '../../../../core/model/observed-start.ts';
+import type { Origins } from '../../../../redaction/drafts/origins.ts';
 import { type Literal, quotedSource, RawCode } from '../../typescript.ts';
 import { withoutComments } from '../comments.ts';
 import { settingsIn } from '../port-settings.ts';
@@ -14,11 +15,14 @@ import { variablesOf } from './command-text.ts';
 import type { ServerData } from './data-folders.ts';
 import { type ObservedFiles, pathsOf, upwardsFrom } from './files.ts';
 import { type ObservedPorts, portsWith } from './ports.ts';
+import type { References } from './references.ts';
 import type { SavedFiles } from './saved-files.ts';
 
 export interface Observation {
   readonly start: ObservedStart;
   readonly files: ObservedFiles;
+  readonly origins: Origins;
+  readonly references: References;
   readonly saved: SavedFiles;
 }
 
@@ -64,10 +68,10 @@ export interface MemberFacts {
 /** Without `initialData` if the data cannot be kept. */
 export function memberEntry(facts: MemberFacts, observation: Observation): Map<string, Literal> {
   const { server, command, ports, data, earlier } = facts;
-  const { saved } = observation;
+  const { saved, references } = observation;
   // With a final slash it is mounted, and so also found by the paths that configuration files have.
   const spelling = (folder: string): string => {
-    const path = saved.pathText(folder).replace(/\/?$/, '/');
+    const path = references.pathText(folder).replace(/\/?$/, '/');
     return command.split(/[\s'"=:,;]+/).includes(path) ? `${path}.` : path;
   };
   const folders = data.folders.map(spelling);

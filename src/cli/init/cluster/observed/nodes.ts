@@ -7,19 +7,18 @@ import {
   type ObservedStart,
 } from '../../../../core/model/observed-start.ts';
 import type { Product } from '../../../../core/products/product.ts';
-import { commandLine } from '../../../../core/text/shell-quoting.ts';
 import { fillIn } from '../../scaffold.ts';
 import { commentText, fieldName, type Literal, printLiteral, RawCode } from '../../typescript.ts';
 import { guess, type NodesDraft, projectPathCode } from '../nodes-draft.ts';
 import { productOfCommand, stockClientOf } from '../products.ts';
 import { type Analysis, analysisOf } from './analysis.ts';
-import { commandText, commonVariables, withoutSecrets } from './command-text.ts';
+import { commandText, commonVariables } from './command-text.ts';
 import { pathsOf } from './files.ts';
 import { memberEntry, runToRepeat } from './members.ts';
 import { portsOfRole } from './ports.ts';
 import { calls, type ObservedRole, programOf } from './roles.ts';
 import { observedRows } from './rows.ts';
-import type { SetUp } from './set-up.ts';
+import { secretsDraft } from './secrets-draft.ts';
 
 type Fields = ReadonlyMap<string, Literal>;
 
@@ -41,7 +40,11 @@ export function observedNodes(start: ObservedStart, speaksGrpc: boolean): NodesD
     ),
     job ? callLines('set-up', 'localJob', ...job) : [],
   ].flat();
-  const from = commentText(withoutSecrets(commandLine(start.command), start));
+  const from = commentText(analysis.references.commandLine(start.command));
+  const folders = [...analysis.data.values()].flatMap((each) =>
+    each.folders.concat(each.hostFolders),
+  );
+  const { rows, ...secrets } = secretsDraft(analysis, [...folders, ...analysis.saved.paths]);
   const hasSeveralPorts = entries.some((fields) => fields.has('peers'));
   const front = [...clients.members.values()];
   const product = productOf(front[0]!);
@@ -53,7 +56,7 @@ export function observedNodes(start: ObservedStart, speaksGrpc: boolean): NodesD
     lines: [
       `// As observed in: ${from}`,
       ...(hasSeveralPorts ? [guess('which port of each member serves clients')] : []),
-      ...obstacleLines(setUp, hasData),
+      ...obstacleLines(analysis, hasData),
       'roles: {',
       ...roleLines.map((line) => `  ${line}`),
       '},',
@@ -62,8 +65,8 @@ export function observedNodes(start: ObservedStart, speaksGrpc: boolean): NodesD
         : []),
     ],
     imports: ['localCluster', ...(job ? ['localJob'] : [])],
-    rows: observedRows({ ...analysis, hasJob: job !== undefined, hasData, results }),
-    files: analysis.saved.files,
+    rows: [...observedRows({ ...analysis, hasJob: job !== undefined, hasData, results }), ...rows],
+    ...secrets,
     usesDocker: false,
     product,
     settings: allSettings,
@@ -94,14 +97,14 @@ function membersOf(
   );
   const common = commonVariables(
     servers.map((server) => runToRepeat(server, analysis)),
-    start,
+    analysis,
   );
   const entries = Array.from(role.members, ([name, server]): [string, Fields] => {
     const earlier = [...role.members].filter(([, other]) => follows(server, other, analysis));
     const facts = {
       name,
       server,
-      command: commandText({ ...runToRepeat(server, analysis), input: '' }, common, start),
+      command: commandText({ ...runToRepeat(server, analysis), input: '' }, common, analysis),
       ports: ports.get(server)!,
       data: data.get(server)!,
       earlier: earlier.map(([other]) => other),
@@ -127,9 +130,9 @@ const follows = (
 function optionsOf(role: ObservedRole, analysis: Analysis): Fields {
   const servers = [...role.members.values()];
   const runs = servers.map((server) => runToRepeat(server, analysis));
-  const options = commonOptions(commonVariables(runs, analysis.start), analysis);
+  const options = commonOptions(commonVariables(runs, analysis), analysis);
   const folders = servers.flatMap((server) => analysis.data.get(server)!.hostFolders);
-  const paths = [...new Set(folders)].map((folder) => analysis.saved.pathText(folder));
+  const paths = [...new Set(folders)].map((folder) => analysis.references.pathText(folder));
   if (paths.length > 0) options.set('privateFolders', paths);
   if (servers.some(({ isDaemon }) => isDaemon)) options.set('daemon', true);
   return options;
@@ -137,19 +140,20 @@ function optionsOf(role: ObservedRole, analysis: Analysis): Fields {
 
 function commonOptions(
   variables: ReadonlyMap<string, string>,
-  { start, saved }: Analysis,
+  { start, saved, references }: Analysis,
 ): Map<string, Literal> {
   const options = new Map<string, Literal>([['folder', new RawCode(projectPathCode('.'))]]);
-  if (saved.namesProject) options.set('folderAlias', start.folder);
+  if (saved.needsAlias) options.set('folderAlias', start.folder);
   if (variables.size > 0) options.set('environment', variables);
+  if (references.secrets.size > 0) options.set('secrets', new RawCode('secretSources'));
   return options;
 }
 
 function jobOf(analysis: Analysis): [job: Fields, options: Fields] | undefined {
   const { start, saved, setUp, roles } = analysis;
   if (setUp.commands.length === 0) return undefined;
-  const common = commonVariables(setUp.commands, start);
-  const lines = setUp.commands.map((run) => commandText(run, common, start));
+  const common = commonVariables(setUp.commands, analysis);
+  const lines = setUp.commands.map((run) => commandText(run, common, analysis));
   // A loop that polls repeats its one or two commands.
   const commands = lines.filter(
     (line, at) =>
@@ -170,11 +174,12 @@ function jobOf(analysis: Analysis): [job: Fields, options: Fields] | undefined {
 }
 
 /** A client may need what the set-up has written, such as the keys of the user that it made. */
-function resultsOfSetUp({ start, files, saved, setUp }: Analysis): string[] {
+function resultsOfSetUp({ start, files, saved, references, setUp }: Analysis): string[] {
   const runs = setUp.commands.flatMap((run) => familyOf(run, start.runs));
   return [...pathsOf(runs, 'written')]
     .filter(
-      (path) => files.text(path) !== '' && !/\/\.[^/]*(\/|$)/.test(saved.pathText(path).slice(1)),
+      (path) =>
+        files.text(path) !== '' && !/\/\.[^/]*(\/|$)/.test(references.pathText(path).slice(1)),
     )
     .slice(0, resultsMax)
     .map((path) => saved.save(path));
@@ -182,9 +187,9 @@ function resultsOfSetUp({ start, files, saved, setUp }: Analysis): string[] {
 
 const resultsMax = 5;
 
-function obstacleLines({ obstacle }: SetUp, hasData: boolean): string[] {
+function obstacleLines({ setUp: { obstacle }, origins }: Analysis, hasData: boolean): string[] {
   if (obstacle === undefined) return [];
-  const reason = `// The set-up cannot be repeated: ${commentText(obstacle)}.`;
+  const reason = `// The set-up cannot be repeated: ${commentText(origins.masked(obstacle))}.`;
   return hasData
     ? [
         reason,

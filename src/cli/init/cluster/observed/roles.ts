@@ -20,7 +20,10 @@ export interface ObservedRoles {
 export const calls = (caller: ObservedServer, server: ObservedServer): boolean =>
   caller !== server && caller.family.some((run) => hasCalled(run, server));
 
-export function rolesOf(servers: readonly ObservedServer[]): ObservedRoles {
+type WordTest = (word: string) => boolean;
+
+/** Only a word that `isPublic` accepts can give a role its name. */
+export function rolesOf(servers: readonly ObservedServer[], isPublic: WordTest): ObservedRoles {
   refuseSharedPorts(servers);
   const sorted = servers.toSorted((a, b) => portsWith(a, 'tcp')[0]! - portsWith(b, 'tcp')[0]!);
   const groups = [...Map.groupBy(sorted, programOf).values()].flatMap((ofProgram) => {
@@ -34,7 +37,7 @@ export function rolesOf(servers: readonly ObservedServer[]): ObservedRoles {
     more.length === 0 &&
     !servers.some((other) => calls(other, server!) || calls(server!, other));
   const kept = groups.filter((group) => !isIdle(group));
-  const roles = named(kept);
+  const roles = named(kept, isPublic);
   const uses = (role: ObservedRole, other: ObservedRole): boolean =>
     role !== other &&
     role.members.values().some((a) => other.members.values().some((b) => calls(a, b)));
@@ -60,11 +63,11 @@ function refuseSharedPorts(servers: readonly ObservedServer[]): void {
 export const programOf = ({ run }: ObservedServer): string => basename(run.program);
 
 /** The words of its subcommands, script or main class, without numbers and single letters. */
-function termsOf({ run: { words } }: ObservedServer): string[] {
+function termsOf({ run: { words } }: ObservedServer, isWanted: WordTest = () => true): string[] {
   const isOption = (word: string | undefined): boolean => word?.startsWith('-') === true;
   const isValue = (index: number): boolean => /^--?[\w-]+$/.test(words[index - 1]!);
   return words
-    .filter((word, index) => index > 0 && !isOption(word) && !isValue(index))
+    .filter((word, index) => index > 0 && !isOption(word) && !isValue(index) && isWanted(word))
     .filter((word) => !/[:=]|\.(conf|cfg|ini|toml|ya?ml|json|properties)$/.test(word))
     .flatMap(
       (word) =>
@@ -74,14 +77,14 @@ function termsOf({ run: { words } }: ObservedServer): string[] {
     );
 }
 
-function named(groups: readonly (readonly ObservedServer[])[]): ObservedRole[] {
+function named(groups: readonly (readonly ObservedServer[])[], isPublic: WordTest): ObservedRole[] {
   const taken = new Set(['client', 'clients', 'controller', 'localhost']);
   return groups.map((group, index) => {
     const first = group[0]!;
     const rivals = groups
       .flat()
       .filter((each) => !group.includes(each) && programOf(each) === programOf(first));
-    const term = termsOf(first).find(
+    const term = termsOf(first, isPublic).find(
       (each) => !rivals.some((rival) => termsOf(rival).includes(each)),
     );
     const program = /[a-z]+(-[a-z]+)*/.exec(programOf(first).toLowerCase())?.[0] ?? 'node';

@@ -5,7 +5,6 @@ import type { InitRow } from '../../row.ts';
 import { commentText } from '../../typescript.ts';
 import type { Analysis } from './analysis.ts';
 import { portsWith } from './ports.ts';
-import { savedFolder } from './saved-files.ts';
 
 export interface ObservedFacts extends Analysis {
   readonly hasJob: boolean;
@@ -15,11 +14,11 @@ export interface ObservedFacts extends Analysis {
 }
 
 export function observedRows(facts: ObservedFacts): InitRow[] {
-  const { roles, leftOut, data, setUp, saved } = facts;
+  const { roles, leftOut, data, setUp, saved, references, origins } = facts;
   const members = roles.flatMap((role) => [...role.members]);
   const withoutData = members.filter(([, server]) => data.get(server)!.folders.length === 0);
   const outside = members.flatMap(([, server]) => data.get(server)!.outside);
-  const built = [...saved.built].map((path) => saved.pathText(path));
+  const built = [...saved.built].map((path) => references.pathText(path));
   const rows = [
     ...roles.map(({ name, members }) => [
       'role',
@@ -47,11 +46,6 @@ export function observedRows(facts: ObservedFacts): InitRow[] {
       `outside the project: ${some(outside)}`,
       'the nodes will write to the real path',
     ],
-    saved.files.size > 0 && [
-      'next',
-      `look at ${savedFolder}/ before you commit it`,
-      'it may have keys that the script generated',
-    ],
     built.length > 0 && [
       'next',
       `build ${some(built)}`,
@@ -60,7 +54,7 @@ export function observedRows(facts: ObservedFacts): InitRow[] {
   ];
   return rows
     .filter((row) => row !== false)
-    .map((row) => row.map((cell) => commentText(cell, 120)));
+    .map((row) => row.map((cell) => commentText(origins.masked(cell), 120)));
 }
 
 function setUpRows({ setUp: { obstacle }, hasJob, hasData, results }: ObservedFacts): InitRow[] {

@@ -1,12 +1,14 @@
 /** Collects the files that a draft needs beside it: what the script generated, and initial data. */
+import { isUtf8 } from 'node:buffer';
 import { existsSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { homeFolder } from '../../../../core/host/home.ts';
+import { gunzipSync } from 'node:zlib';
 import { isWithin } from '../../../../core/host/paths.ts';
 import type { ObservedStart, ProgramRun } from '../../../../core/model/observed-start.ts';
+import type { Origins } from '../../../../redaction/drafts/origins.ts';
 import type { DraftFile } from '../nodes-draft.ts';
-import { withoutSecrets } from './command-text.ts';
 import { isCache, type ObservedFiles, pathsOf } from './files.ts';
+import { privateFolder, type References } from './references.ts';
 
 export const savedFolder = 'dsp-files';
 
@@ -18,22 +20,33 @@ export class SavedFiles {
   readonly files = new Map<string, DraftFile>();
   /** Programs and libraries that the script has built or unpacked. The user must provide them. */
   readonly built = new Set<string>();
-  /** Some saved file has the project's absolute path. */
-  namesProject = false;
+  /** The paths at which the commands find `files`. */
+  readonly paths = new Set<string>();
+  readonly #namingProject = new Set<'text' | 'binary' | 'archive'>();
   readonly #start: ObservedStart;
   readonly #observed: ObservedFiles;
+  readonly #origins: Origins;
+  readonly #references: References;
 
-  constructor(start: ObservedStart, observed: ObservedFiles) {
+  constructor(
+    start: ObservedStart,
+    observed: ObservedFiles,
+    origins: Origins,
+    references: References,
+  ) {
     this.#start = start;
     this.#observed = observed;
+    this.#origins = origins;
+    this.#references = references;
   }
 
-  /** As a configuration writes it. */
-  pathText(path: string): string {
-    const { folder } = this.#start;
-    if (isWithin(path, folder)) return `./${relative(folder, path)}`;
-    const home = homeFolder();
-    return home !== '/' && isWithin(path, home) ? `~/${relative(home, path)}` : path;
+  /**
+   * Whether the nodes must find the project at its present path, which binary files have. In an
+   * archive that is mostly a line of a log, unless the server's settings had the path too.
+   */
+  get needsAlias(): boolean {
+    const kinds = this.#namingProject;
+    return kinds.has('binary') || (kinds.has('archive') && kinds.has('text'));
   }
 
   /** What these programs have run, read or been given, and not written. */
@@ -66,9 +79,11 @@ export class SavedFiles {
         const entry = join(folder, relative(folder, path).split('/')[0]!);
         return [dataFolders.some((each) => isWithin(each, entry)) ? path : entry];
       });
+    for (const path of [...hidden, ...saved]) this.paths.add(path);
+    const textOf = (path: string): string => this.#references.pathText(path);
     return new Map([
-      ...hidden.toSorted().map((path) => [this.pathText(path), this.pathText(path)] as const),
-      ...saved.toSorted().map((path) => [this.pathText(path), this.save(path)] as const),
+      ...hidden.toSorted().map((path) => [textOf(path), textOf(path)] as const),
+      ...saved.toSorted().map((path) => [textOf(path), this.save(path)] as const),
     ]);
   }
 
@@ -78,22 +93,32 @@ export class SavedFiles {
     return isCompiled || /\.(jar|class|beam|dll)$/.test(path);
   }
 
-  /** Returns the path of the copy. */
+  /** Returns the path of the copy, or that of the private file which the script had copied. */
   save(path: string): string {
-    const target = join(savedFolder, this.pathText(path).replace(/^~/, 'home'));
-    // This encoding keeps every byte.
-    const text = this.#observed.content(path).toString('latin1');
-    const asBytes = (each: string): string => Buffer.from(each).toString('latin1');
-    const secrets = this.#start.secrets.map(asBytes);
-    this.namesProject ||= text.includes(asBytes(this.#start.folder));
-    const content = Buffer.from(withoutSecrets(text, { ...this.#start, secrets }), 'latin1');
-    this.files.set(target, { content, mode: this.#observed.stats(path)!.mode & 0o777 });
+    const bytes = this.#observed.content(path);
+    const original = this.#origins.originalOf(bytes);
+    if (original !== undefined) return this.#references.pathText(original);
+    const isText = isUtf8(bytes) && !bytes.includes(0);
+    if (bytes.includes(this.#start.folder)) this.#namingProject.add(isText ? 'text' : 'binary');
+    const template = isText ? this.#references.template(bytes.toString()) : undefined;
+    const isPublic = template?.isPublic ?? this.#origins.isPublicData(bytes);
+    const name = this.#references.pathText(path).replace(/^~/, 'home').replaceAll('../', 'up/');
+    const file = {
+      content: template === undefined ? bytes : Buffer.from(template.text),
+      mode: this.#observed.stats(path)!.mode & 0o777,
+    };
+    return this.#add(name, file, isPublic && this.#origins.isPublic(path));
+  }
+
+  #add(name: string, { content, mode }: Required<DraftFile>, isPublic: boolean): string {
+    const target = join(isPublic ? savedFolder : privateFolder, name);
+    this.files.set(target, { content, mode: isPublic ? mode : mode & 0o700 });
     return target;
   }
 
   /**
    * Saves those files of a data folder that `isOwn` accepts, and returns the path of the archive.
-   * Undefined if they are too large, or have a secret.
+   * Undefined if they are too large.
    */
   archive(name: string, folder: string, isOwn: (path: string) => boolean): string | undefined {
     const paths = this.#observed.entriesBelow(folder, isOwn);
@@ -102,8 +127,8 @@ export class SavedFiles {
       paths.map((path) => relative(folder, path)),
     );
     if (content === undefined) return undefined;
-    const target = join(savedFolder, `${name}.tar.gz`);
-    this.files.set(target, { content, mode: 0o644 });
-    return target;
+    const data = gunzipSync(content);
+    if (data.includes(this.#start.folder)) this.#namingProject.add('archive');
+    return this.#add(`${name}.tar.gz`, { content, mode: 0o644 }, this.#origins.isPublicData(data));
   }
 }
