@@ -1,4 +1,4 @@
-/** Gives the commands of `localCluster()` and `localJob()` values that their files must not have. */
+/** Gives the commands of `localCluster()` and `localJob()` values that must not be committed. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { usageError } from '../../core/errors.ts';
 import {
