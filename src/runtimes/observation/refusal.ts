@@ -59,7 +59,7 @@ function hintFor({ runs, blocked, withheld, lastLines }: ScriptOutcome): string 
     .flatMap((run) => Array.from(run.unmoved))
     .find((path) => isFolder(path));
   if (unmoved !== undefined)
-    return `in the sandbox, a folder that was there before cannot be renamed; move ${unmoved} away, or let the script use mv`;
+    return `without root, the sandbox cannot rename a folder that was there before; move ${unmoved} away, or let the script use mv`;
   const outside = blocked.filter(({ host }) => !/^(127\.|localhost$|::1$)/.test(host));
   if (outside.length > 0)
     return 'it called the outside network, which is closed; download and build beforehand';
