@@ -48,7 +48,13 @@ export class LeaderSurvey {
     const { environment } = this.#controls;
     const isKnown = async (): Promise<boolean> => (await environment.leaderOf(role)) !== undefined;
     if (!(await this.#controls.waitFor(isKnown, electionSecondsMax))) return false;
-    const statuses = await Promise.all(role.nodes.map((node) => environment.statusOf(node)));
+    const ask = () => Promise.all(role.nodes.map((node) => environment.statusOf(node)));
+    let statuses = await ask();
+    // On a busy host all may time out, which does not show that they report no generation.
+    if (!statuses.some(Boolean)) {
+      const hasReplied = async (): Promise<boolean> => (statuses = await ask()).some(Boolean);
+      await this.#controls.waitFor(hasReplied, this.#controls.timings.recoverySecondsMax());
+    }
     if (statuses.some((status) => status?.leaders)) this.#withKeyLeaders.add(role.name);
     for (const status of statuses)
       if (status !== undefined && status.generation > 0) this.#withGenerations.add(status.node);
