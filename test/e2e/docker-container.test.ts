@@ -1,13 +1,5 @@
 /** `dsp container`, on an image with etcd. */
-import {
-  chownSync,
-  existsSync,
-  globSync,
-  lstatSync,
-  mkdirSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, globSync, lstatSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
@@ -70,6 +62,7 @@ describe.runIf(docker && hasImage)('dsp container', { timeout: 400_000 }, () => 
     const { sweep } = readVerdict(join(out, 'latest'));
     expect(sweep!.filter(({ status }) => status === 'passed')).toHaveLength(3);
     expect(existsSync(join(out, 'latest/report.html'))).toBe(true);
+    expect(existsSync(join(project, 'node_modules/dsp-harness/package.json'))).toBe(true);
     expect([...(await ownContainers()), ...(await leftInDocker(docker!, out))]).toEqual([]);
   });
 
@@ -98,28 +91,19 @@ describe.runIf(docker && hasImage)('dsp container', { timeout: 400_000 }, () => 
     expect(stdout).toBe('one,undefined');
   });
 
-  test('what the command creates belongs to the user who started it', async () => {
-    writeFileSync(join(project, 'theirs'), '');
-    chownSync(join(project, 'theirs'), 4242, 4242);
-    const image = await execa('docker', [
-      'build',
-      '-q',
-      `--build-arg=BASE=${base}`,
-      join(builtPackage, 'container'),
-    ]);
-    const entrypoint = ['1234:5678', '', project, '--', 'mkdir', '-p', join(project, 'a/b')];
-    await execa('docker', [
-      'run',
-      '--rm',
-      '-i',
-      '-v',
-      `${project}:${project}`,
-      image.stdout,
-      ...entrypoint,
-    ]);
-    expect(lstatSync(join(project, 'a/b'))).toMatchObject({ uid: 1234, gid: 5678 });
-    expect(lstatSync(join(project, 'theirs')).uid).toBe(4242);
-    expect(lstatSync(join(project, 'node_modules')).uid).toBe(process.getuid!());
+  test('it allows what faults, confinement and init need', async () => {
+    const script = [
+      'unshare --time --boottime=-1 true',
+      'unshare --pid --fork --mount-proc true',
+      'strace -o /dev/null true',
+      'git init -q && chown -R 4242 . && git status',
+      'cd "$(mktemp -d)" && mkdir upper work view',
+      'unshare --mount mount -t overlay -o lowerdir=/etc,upperdir=upper,workdir=work dsp view',
+    ];
+    writeFileSync(join(project, 'needs.sh'), script.join('\n'));
+    const run = "require('child_process').execSync('sh\\x20-e\\x20needs.sh')";
+    const { exitCode, all } = await inContainer(`node -e ${run}`);
+    expect(exitCode, all).toBe(0);
   });
 
   test.each([

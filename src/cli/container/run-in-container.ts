@@ -20,9 +20,12 @@ export interface ContainerSettings extends ImageSettings {
   readonly variables: readonly string[];
 }
 
-/** Less than `--privileged`, which would also allow setting the host's clock. */
+/**
+ * Less than `--privileged`, which would also give it the host's devices. A power loss resets a
+ * node's uptime in a time namespace, whose offsets need SYS_TIME.
+ */
 const privileges = [
-  ...['SYS_ADMIN', 'NET_ADMIN', 'SYS_PTRACE'].map((name) => `--cap-add=${name}`),
+  ...['SYS_ADMIN', 'NET_ADMIN', 'SYS_PTRACE', 'SYS_TIME'].map((name) => `--cap-add=${name}`),
   ...['seccomp', 'apparmor', 'systempaths'].map((name) => `--security-opt=${name}=unconfined`),
   '--device=/dev/fuse',
   // PostgreSQL needs more than the default of 64 MB.
@@ -30,11 +33,18 @@ const privileges = [
 ];
 
 /**
+ * An overlay cannot keep its changes on another, as the container's own files are. This volume must
+ * not be `/tmp`, nor above any other mount: beside a shared mount, a project below it would show in
+ * the volume's folder on the host, and `--rm` would delete its files.
+ */
+const ownTemporaryFolder = ['--volume=/dsp-tmp', '--env=TMPDIR=/dsp-tmp'];
+
+/**
  * Containers get clock and disk faults only from root on the daemon's host, who sees their
  * processes, mounts disks over their volumes, and shares a temporary folder with them.
  */
-const onDaemonHost = (dockerRoot: string): string[] => [
-  `${mountFlag(join(dockerRoot, 'volumes'))},bind-propagation=rshared`,
+const onDaemonHost = (volumes: readonly string[]): string[] => [
+  ...volumes,
   '--pid=host',
   '--network=host',
   mountFlag('/var/run/docker.sock'),
@@ -73,9 +83,10 @@ export async function runInContainer(
   const dsp = realpathSync(fileURLToPath(packageFolder));
   const mounts = mountsFor(process.cwd(), out, dsp);
   for (const folder of mounts.writable) mkdirSync(folder, { recursive: true });
+  const { usesImages } = traitsOf(runtime);
   return runDocker([
     ...privileges,
-    ...(traitsOf(runtime).usesImages ? onDaemonHost(dockerRoot) : []),
+    ...(usesImages ? onDaemonHost(await volumesFlags(dockerRoot, image)) : ownTemporaryFolder),
     ...variables,
     ...mounts.writable.map((folder) => mountFlag(folder)),
     ...mounts.readOnly.map((folder) => mountFlag(folder, true)),
@@ -96,6 +107,17 @@ async function rootOfDaemon(): Promise<string> {
   if (info.failed || info.stdout === '')
     throw environmentError(`Docker does not respond: ${info.stderr}`, 'start its daemon');
   return info.stdout;
+}
+
+/**
+ * Mounts the daemon's volumes so that it sees the disks that dsp mounts over them. Empty if it
+ * refuses that, as Docker Desktop does. A run then finds no volumes, and has no disk faults.
+ */
+async function volumesFlags(dockerRoot: string, image: string): Promise<string[]> {
+  const flag = `${mountFlag(join(dockerRoot, 'volumes'))},bind-propagation=rshared`;
+  const trial = ['run', '--rm', '--network=none', '--entrypoint=true', flag, image];
+  const { failed } = await execa('docker', trial, { reject: false, stdin: 'ignore' });
+  return failed ? [] : [flag];
 }
 
 /** Only the names are arguments, so that no value shows in the list of processes. */

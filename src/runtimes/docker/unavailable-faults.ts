@@ -1,4 +1,5 @@
 /** Finds the faults that cannot be injected with a given Docker daemon, each with the reason. */
+import { existsSync } from 'node:fs';
 import { environmentError } from '../../core/errors.ts';
 import { usesEnv } from '../../core/model/roles.ts';
 import type { ClusterSpec, Unavailable } from '../../core/seams/runtime.ts';
@@ -14,6 +15,7 @@ interface DaemonInfo {
   readonly CgroupDriver?: string;
   readonly CgroupVersion?: string;
   readonly Rootless?: boolean;
+  readonly DockerRootDir: string;
 }
 
 /** The faults that servers cannot have if dsp cannot see their containers' processes. */
@@ -56,11 +58,21 @@ export async function unavailableFaults(
   // servers need dsp to see their processes.
   if (usesEnv(spec.system)) return unavailable;
   if (!showsProcesses) return { ...unavailable, ...withHiddenProcesses };
-  const noDisks = needServedDisks(spec) ? await noDisksInContainers({ signal }) : undefined;
+  const noDisks = needServedDisks(spec)
+    ? ((await noDisksInContainers({ signal })) ?? (await whyNoVolumes(docker)))
+    : undefined;
   if (noDisks !== undefined)
     for (const need of hostCapabilities.filter((each) => each.startsWith('disks.')))
       unavailable[need] = `the disks of containers cannot have faults here: ${noDisks}`;
   return { ...unavailable, ...(await unavailableClocks(spec, 'containers')) };
+}
+
+/** A disk is mounted over its volume, in the daemon's data folder. */
+async function whyNoVolumes(docker: Docker): Promise<string | undefined> {
+  const { DockerRootDir } = (await docker.info()) as DaemonInfo;
+  return existsSync(DockerRootDir)
+    ? undefined
+    : 'the daemon does not share the mounts of its volumes with dsp; --runtime process needs none';
 }
 
 /** Throws an environment error that names the first nemesis which cannot work. */
