@@ -1,6 +1,6 @@
 /** The brokers of messages. */
-import type { Product, Variant } from './product.ts';
-import { anyOf, enabled, on, setting, variedSettings } from './settings.ts';
+import type { Product, SourcedPromise, Variant } from './product.ts';
+import { anyOf, enabled, off, on, setting, variedSettings } from './settings.ts';
 
 export const nats: Product = {
   title: 'NATS',
@@ -75,25 +75,29 @@ export const nats: Product = {
   variants: [{ title: 'NATS Streaming', images: 'nats-streaming' }],
 };
 
+const unsyncedRedpanda: SourcedPromise = {
+  promise: { durability: 'minority-kill' },
+  source: 'https://docs.redpanda.com/streaming/26.1/reference/rpk/rpk-redpanda/rpk-redpanda-mode/',
+  remark:
+    'In developer mode, in which it is installed, or with write caching, it acknowledges before it syncs.',
+};
+
 const redpanda: Variant = {
   title: 'Redpanda',
   images: 'redpanda',
   programs: 'redpanda',
   promises: [
+    unsyncedRedpanda,
     {
       promise: { durability: 'power-loss' },
       source: 'https://docs.redpanda.com/streaming/26.1/develop/produce-data/configure-producers',
-      remark:
-        'It syncs each write with acks=all. It is installed in developer mode, which does not: set developer_mode to false.',
+      remark: 'In production mode, it syncs each write with acks=all.',
+      whenAll: anyOf(setting('developer_mode', off), setting('mode', 'prod|production')),
     },
     {
-      promise: { durability: 'minority-kill' },
-      source:
-        'https://docs.redpanda.com/streaming/26.1/reference/rpk/rpk-redpanda/rpk-redpanda-mode/',
-      remark: 'In developer mode, or with write caching, it acknowledges before it syncs.',
+      ...unsyncedRedpanda,
       when: anyOf(
         setting('mode', 'dev-container|dev|development'),
-        setting('developer_mode', on),
         setting('write_caching_default', on),
         enabled('unsafe-bypass-fsync'),
       ),
@@ -158,6 +162,8 @@ export const kafka: Product = {
   variants: [redpanda],
 };
 
+const quorumQueues = setting('default_queue_type', 'quorum');
+
 export const rabbitmq: Product = {
   title: 'RabbitMQ',
   repositories: ['rabbitmq/rabbitmq-server'],
@@ -178,14 +184,22 @@ export const rabbitmq: Product = {
   ),
   promises: [
     {
+      promise: { durability: 'none' },
+      source: 'https://www.rabbitmq.com/docs/classic-queues',
+      remark:
+        "A default queue is not replicated. With quorum queues and confirms, promise 'power-loss' and failover.",
+    },
+    {
       promise: { durability: 'power-loss' },
       source: 'https://www.rabbitmq.com/docs/quorum-queues#data-safety',
       remark: 'For quorum queues, with publisher confirms.',
+      whenAll: quorumQueues,
       isTested: true,
     },
     {
       promise: { failover: true },
       source: 'https://www.rabbitmq.com/docs/reliability',
+      whenAll: quorumQueues,
       isTested: true,
     },
     {

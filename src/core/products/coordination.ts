@@ -1,10 +1,23 @@
 /** The stores that keep configuration, locks and leases. */
-import type { Product } from './product.ts';
-import { enabled, setting, variedSettings } from './settings.ts';
+import type { Product, SourcedSetting } from './product.ts';
+import { anyOf, enabled, setting, variedSettings } from './settings.ts';
 
-/** The compaction batch is experimental before etcd 3.7, which ignores the prefixed variable. */
-const etcdVariable = (name: string): string =>
-  `ETCD_${name.startsWith('compaction') ? 'EXPERIMENTAL_' : ''}${name.toUpperCase().replaceAll('-', '_')}={}`;
+/** With such a file, etcd ignores its variables. Bitnami's image finds a mounted one by itself. */
+const etcdConfigFile = /config.file\b|^listen-client-urls:/im;
+
+const etcdVariables = (
+  prefix: string,
+  values: Readonly<Record<string, readonly string[]>>,
+  conditions: Pick<SourcedSetting, 'tags' | 'unless'> = {},
+): SourcedSetting[] =>
+  variedSettings(
+    'https://etcd.io/docs/v3.5/op-guide/configuration/',
+    (name) => `${prefix}${name.toUpperCase().replaceAll('-', '_')}={}`,
+    values,
+    { unless: etcdConfigFile, ...conditions },
+  );
+
+const compactionBatch = { 'compaction-batch-limit': ['1'] };
 
 export const etcd: Product = {
   title: 'etcd',
@@ -16,6 +29,7 @@ export const etcd: Product = {
   logs: 'etcd-raft',
   port: 2379,
   portSetting: /listen.client.urls[=: ]+\S*?:(\d+)/i,
+  onlyTls: /listen.client.urls\W+https:(?!\S*http:)/i,
   servers: {
     etcd: { name: /^etcd$/, movedBy: /listen-client-urls$/, peers: [2380] },
   },
@@ -32,12 +46,17 @@ export const etcd: Product = {
   logins: [{ password: '^ETCD_ROOT_PASSWORD=' }],
   addressWords: 'etcd',
   // A backend-batch-limit of 1 would commit each change at once, which hides the bugs of a crash.
-  varied: variedSettings('https://etcd.io/docs/v3.5/op-guide/configuration/', etcdVariable, {
-    'snapshot-count': ['5', '100000'],
-    'compaction-batch-limit': ['1'],
+  varied: [
+    ...etcdVariables('ETCD_', { 'snapshot-count': ['5', '100000'] }),
+    ...etcdVariables('ETCD_EXPERIMENTAL_', compactionBatch, { tags: /^v?3\.[45]\b/ }),
+    ...etcdVariables('ETCD_', compactionBatch, { tags: /^v?3\.([6-9]|\d\d)\b/ }),
     // Five times the default heartbeat is the least that etcd accepts.
-    'election-timeout': ['500'],
-  }),
+    ...etcdVariables(
+      'ETCD_',
+      { 'election-timeout': ['500'] },
+      { unless: anyOf(etcdConfigFile, /heartbeat.interval/) },
+    ),
+  ],
   promises: [
     {
       promise: { durability: 'power-loss' },
@@ -136,8 +155,20 @@ export const consul: Product = {
       source: 'https://developer.hashicorp.com/consul/docs/architecture/consensus',
     },
     {
+      promise: { durability: 'none' },
+      source: 'https://developer.hashicorp.com/consul/commands/agent',
+      remark: 'With -dev, it keeps its data in memory.',
+      when: enabled('dev'),
+    },
+    {
       promise: { failover: true },
       source: 'https://developer.hashicorp.com/consul/docs/architecture/consensus',
+    },
+    {
+      promise: { reads: 'eventual' },
+      source: 'https://developer.hashicorp.com/consul/api-docs/features/consistency',
+      remark:
+        "By default, a replaced leader may serve old values. If your reads have ?consistent, promise 'linearizable'.",
     },
   ],
 };

@@ -6,9 +6,11 @@ export interface ClusterSettings {
   readonly all: string;
   /** Those of each member that serves clients. */
   readonly ofEachServer: readonly string[];
+  /** Those of the product's images. */
+  readonly tags: readonly string[];
 }
 
-const noSettings: ClusterSettings = { all: '', ofEachServer: [] };
+const noSettings: ClusterSettings = { all: '', ofEachServer: [], tags: [] };
 
 /** One entry for each promise. */
 export function documentedPromises(
@@ -24,10 +26,11 @@ export function documentedPromises(
 }
 
 function applies(
-  { when, whenAll }: SourcedPromise,
-  { all, ofEachServer }: ClusterSettings,
+  { when, whenAll, whenTag }: SourcedPromise,
+  { all, ofEachServer, tags }: ClusterSettings,
 ): boolean {
   if (when?.test(all) === false) return false;
+  if (whenTag !== undefined && !tags.some((tag) => whenTag.test(tag))) return false;
   if (whenAll === undefined) return true;
   return ofEachServer.length > 0 && ofEachServer.every((settings) => whenAll.test(settings));
 }

@@ -129,6 +129,7 @@ export const mysql: Product = {
   programs: 'mysqld(_safe)? mariadbd',
   variables: /^(WSREP_|MARIADB_GALERA_)/,
   port: 3306,
+  takesFlags: /^(mysqld?|mysqld_safe|mariadbd?)$/,
   backEnd: /^(ndb|garbd)/m,
   portSetting: new RegExp(
     `(?:^(?:MYSQL|MARIADB)_(?:TCP_PORT|PORT_NUMBER)=|${beforePort})(\\d+)`,

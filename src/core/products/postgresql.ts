@@ -131,6 +131,7 @@ export const postgresql: Product = {
   variables: /^(PATRONI_(NAME|SCOPE)|REPMGR_NODE_NAME|SPILO_\w+)$/,
   backEnd: /pg_autoctl create monitor/,
   port: 5432,
+  takesFlags: /^postgres$/,
   portSetting:
     /(?:-c port=|postgres -p |^port\s*=\s*|^PGPORT=|^POSTGRESQL_PORT_NUMBER=|^PATRONI_POSTGRESQL_LISTEN=.*:)(\d+)/m,
   servers: {

@@ -18,6 +18,10 @@ export interface SourcedSetting {
   /** How a server gets it, as in a system's `varied`. */
   readonly pass: string;
   readonly source: string;
+  /** The tag of every server's image must match. An unknown version has the tag `latest`. */
+  readonly tags?: RegExp;
+  /** Matches the settings of servers that would ignore it, or refuse it. */
+  readonly unless?: RegExp;
 }
 
 export interface Product extends Documented {
@@ -32,6 +36,10 @@ export interface Product extends Documented {
   /** Variables that only its servers have, and none of its clients. */
   readonly variables?: RegExp;
   readonly port: number;
+  /** Matches the programs and official images that take its `varied` flags. */
+  readonly takesFlags?: RegExp;
+  /** Matches the settings of servers that accept only TLS, which its client lacks. */
+  readonly onlyTls?: RegExp;
   /** Finds another client port in a server's settings. */
   readonly portSetting?: RegExp;
   /** If the settings of some servers match, only those serve clients. */
@@ -85,6 +93,8 @@ export interface SourcedPromise {
   readonly when?: RegExp;
   /** It applies only if the settings of every server match, as a setting that adds safety must. */
   readonly whenAll?: RegExp;
+  /** It applies only if the tag of some server's image matches. */
+  readonly whenTag?: RegExp;
   /** Replaces `promise`, if a setting gives its value. */
   readonly fromSettings?: (settings: string) => Promises | undefined;
   /** What the promise depends on, as a sentence for the configuration. */

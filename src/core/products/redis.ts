@@ -14,13 +14,17 @@ const asynchronousReplication = (source: string): SourcedPromise[] => [
   { promise: { partitions: 'may-lose-writes' }, source },
 ];
 
-const variedAt = (source: string): SourcedSetting[] =>
-  variedSettings(source, (name) => `--${name} {}`, {
+const asFlag = (name: string): string => `--${name} {}`;
+
+const variedAt = (source: string): SourcedSetting[] => [
+  ...variedSettings(source, asFlag, {
     'repl-backlog-size': ['16384'],
     'repl-diskless-sync': ['no', 'yes'],
-    'repl-diskless-load': ['swapdb'],
     'auto-aof-rewrite-min-size': ['4096'],
-  });
+  }),
+  // Redis refuses to start with it before version 6.
+  ...variedSettings(source, asFlag, { 'repl-diskless-load': ['swapdb'] }, { tags: /^(?![1-5]\b)/ }),
+];
 
 const valkey: Variant = {
   varied: variedAt('https://github.com/valkey-io/valkey/blob/unstable/valkey.conf'),
@@ -78,6 +82,8 @@ export const redis: Product = {
   programs: '(redis|valkey|keydb)-(server|sentinel)',
   variables: /^(REDIS|VALKEY)_REPLICATION_MODE$/,
   port: 6379,
+  takesFlags: /^(redis|valkey)(-server|-sentinel)?$/,
+  onlyTls: /(?<![\w-])-{0,2}port[= ]+"?0\b/,
   portSetting: /(?:(?:--|^\s*|["'])port +|^(?:REDIS|VALKEY)_(?:SENTINEL_)?PORT_NUMBER=)(\d+)/m,
   servers: {
     sentinel: {

@@ -36,10 +36,12 @@ export const variedSettings = (
   source: string,
   passOf: (name: string) => string,
   values: Readonly<Record<string, readonly string[]>>,
+  conditions: Pick<SourcedSetting, 'tags' | 'unless'> = {},
 ): SourcedSetting[] =>
   Object.entries(values).map(([name, each]) => ({
     name,
     values: each,
     pass: passOf(name),
     source,
+    ...conditions,
   }));

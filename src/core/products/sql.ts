@@ -127,9 +127,10 @@ export const rqlite: Product = {
   },
   promises: [
     {
-      promise: { reads: 'linearizable' },
+      promise: { reads: 'eventual' },
       source: 'https://rqlite.io/docs/api/read-consistency',
-      remark: 'At the levels strong and linearizable, but not at the default level.',
+      remark:
+        "By default, a replaced leader may serve old values. If your reads have level=strong, promise 'linearizable'.",
     },
   ],
 };

@@ -1,6 +1,13 @@
 /** The stores of keys, documents and objects. */
-import { beforePort, type Product, type Variant } from './product.ts';
+import { beforePort, type Product, type SourcedPromise, type Variant } from './product.ts';
 import { setting, variedSettings } from './settings.ts';
+
+const acknowledgedByPrimary: SourcedPromise = {
+  promise: { durability: 'none' },
+  source: 'https://www.mongodb.com/docs/manual/reference/mongodb-defaults/',
+  remark:
+    "Before 5.0, and with an arbiter, only the primary acknowledges by default. With w: 'majority', promise 'power-loss'.",
+};
 
 export const mongodb: Product = {
   title: 'MongoDB',
@@ -9,6 +16,8 @@ export const mongodb: Product = {
   images: 'mongo(db)?',
   programs: 'mongo[ds]',
   port: 27_017,
+  // A router has neither of its settings.
+  takesFlags: /^mongod?$/,
   portSetting: new RegExp(`${beforePort}(\\d+)`, 'm'),
   frontEnd: /^mongos /m,
   servers: {
@@ -35,8 +44,10 @@ export const mongodb: Product = {
     {
       promise: { durability: 'power-loss' },
       source: 'https://www.mongodb.com/docs/manual/core/replica-set-rollbacks/',
-      remark: 'With the write concern majority, and a journal.',
+      remark: 'With the default write concern, which is majority.',
     },
+    { ...acknowledgedByPrimary, when: /arbiter/i },
+    { ...acknowledgedByPrimary, whenTag: /^[1-4]\b/ },
     { promise: { failover: true }, source: 'https://www.mongodb.com/docs/manual/replication/' },
     {
       promise: { reads: 'eventual' },
@@ -48,6 +59,8 @@ export const mongodb: Product = {
 };
 
 const scyllaSettings = 'https://github.com/scylladb/scylladb/blob/master/conf/scylla.yaml';
+const oneReplicaRemark =
+  "By default one replica acknowledges, before it syncs. If you write at QUORUM, promise 'minority-power-loss'.";
 const quorumRemark = "If your client reads and writes at QUORUM, promise 'read-after-write'.";
 
 const scylladb: Variant = {
@@ -55,9 +68,9 @@ const scylladb: Variant = {
   images: 'scylla(db)?',
   promises: [
     {
-      promise: { durability: 'minority-kill' },
+      promise: { durability: 'none' },
       source: scyllaSettings,
-      remark: 'By default it acknowledges at once, and writes its commit log on a timer.',
+      remark: oneReplicaRemark,
     },
     {
       promise: { durability: 'power-loss' },
@@ -86,9 +99,9 @@ export const cassandra: Product = {
   addressWords: 'cassandra scylla',
   promises: [
     {
-      promise: { durability: 'minority-power-loss' },
+      promise: { durability: 'none' },
       source: 'https://cassandra.apache.org/doc/latest/architecture/guarantees.html',
-      remark: 'By default, its commit log is synced on a timer.',
+      remark: oneReplicaRemark,
     },
     {
       promise: { durability: 'power-loss' },

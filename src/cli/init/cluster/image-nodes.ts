@@ -3,11 +3,13 @@ import { fillIn } from '../scaffold.ts';
 import type { ProjectSurvey } from '../survey.ts';
 import { printLiteral } from '../typescript.ts';
 import { guess, projectPathCode, type NodesDraft } from './nodes-draft.ts';
+import { sshPort } from './port-settings.ts';
 
 export function imageNodes(surveyed: ProjectSurvey): NodesDraft {
   const { ports, dataFolder } = surveyed.findings;
   const product = surveyed.product?.value;
-  const [client = 8080, ...peers] = new Set([product?.port ?? [], ports?.value ?? []].flat());
+  const exposed = (ports?.value ?? []).filter((port) => port !== sshPort);
+  const [client = 8080, ...peers] = new Set([product?.port ?? [], exposed].flat());
   const role = [
     `build: { context: ${projectPathCode('.')} },`,
     'count: 3,',
@@ -24,6 +26,7 @@ export function imageNodes(surveyed: ProjectSurvey): NodesDraft {
     rows: [['runtime', 'docker', 'for its Dockerfile']],
     usesDocker: true,
     product,
+    serverPrograms: [''],
     stockClient: undefined,
   };
 }

@@ -37,6 +37,11 @@ export interface NodesDraft extends Draft {
   readonly settings?: string;
   /** The same for each member that serves clients. */
   readonly serverSettings?: readonly string[];
+  /**
+   * For each of them, the program or official image that would get an argument which dsp adds to
+   * its command. Empty where a script would get it, or where that is not known.
+   */
+  readonly serverPrograms?: readonly string[];
   /** The members' images, or the name of the repository that builds them. */
   readonly images?: readonly string[];
   readonly stockClient: StockDraft | undefined;

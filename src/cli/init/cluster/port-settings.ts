@@ -43,9 +43,12 @@ const quantity =
   /time|interval|period|delay|size|count|limit|max|min(?!.?port)|threshold|heartbeat|election|snap|ms$|id$/i;
 const otherNode = /join|^-j$|leader|master|seed|bootstrap|peers?$|partner|members|nodes|cluster$/i;
 
+/** Test clusters often run sshd beside their server, for tools that log in to the nodes. */
+export const sshPort = 22;
+
 /** Positive for a name that suggests clients, and negative for one that suggests peers. */
 export function clientPortScore(name: string, speaksGrpc: boolean): number {
-  if (/metric|prom|pprof|debug|admin|health|jmx/i.test(name)) return -2;
+  if (/metric|prom|pprof|debug|admin|health|jmx|ssh/i.test(name)) return -2;
   if (/client/i.test(name)) return 4;
   if (speaksGrpc && /rpc/i.test(name)) return 3;
   if (/http|web|rest|haddr/i.test(name)) return speaksGrpc ? -1 : 3;

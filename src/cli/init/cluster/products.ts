@@ -1,5 +1,5 @@
 /** Recognises the products of the catalogue in images, commands and variables. */
-import { imageName } from '../../../compose/project/images.ts';
+import { imageName, tagOf } from '../../../compose/project/images.ts';
 import type { StockClientName } from '../../../core/model/stock-clients.ts';
 import { products } from '../../../core/products/catalogue.ts';
 import type { Documented, Product } from '../../../core/products/product.ts';
@@ -40,6 +40,10 @@ export function variantOf(
   );
   return variant ?? product;
 }
+
+/** The tags of those images that are the product's. */
+export const tagsOf = (product: Product, images: readonly string[]): string[] =>
+  images.filter((image) => productOfImage(image) === product).map((image) => tagOf(image));
 
 /** `settings` are those of all its servers. */
 export function stockClientOf(

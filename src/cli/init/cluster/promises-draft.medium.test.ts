@@ -23,14 +23,14 @@ describe('a variant has its own promises', () => {
   test.for<[string, Files, string, string]>([
     [
       'Redpanda',
-      started('redpandadata/redpanda', 'redpanda start'),
+      started('redpandadata/redpanda', 'redpanda start --set redpanda.developer_mode=false'),
       "durability: 'power-loss'",
       'kafka.apache',
     ],
     [
       'ScyllaDB',
       started('scylladb/scylla', '--seeds=n1'),
-      "durability: 'minority-kill'",
+      "durability: 'none'",
       'cassandra.apache',
     ],
     [
@@ -148,6 +148,11 @@ describe('settings', () => {
     ["durability: 'none'", patroni('synchronous_mode: true\nsynchronous_commit: "local"\n')],
     ["durability: 'kill'", patroni("fsync: 'off'\nsynchronous_mode: true\n")],
     ["durability: 'none'", patroni("fsync: 'off'\n")],
+    ["durability: 'none'", started('hashicorp/consul', 'agent -dev')],
+    ["durability: 'power-loss'", started('hashicorp/consul', 'agent -server -node dev')],
+    ["durability: 'none'", started('mongo:4.4', 'mongod --replSet a')],
+    ["durability: 'power-loss'", started('mongo:8', 'mongod --replSet a')],
+    ["durability: 'power-loss'", configured('rabbitmq', 'a.conf', 'default_queue_type = quorum')],
     ["durability: 'power-loss'", nats('sync_interval: always')],
     ["durability: 'kill'", nats('// sync_interval: always')],
     ["durability: 'kill'", nats('store_dir: /data # sync_interval: always')],
@@ -180,6 +185,11 @@ describe('settings', () => {
 
 test.for<[string, string]>([
   ['pingcap/tidb', "isolation: 'read-committed'"],
+  ['hashicorp/consul', "reads: 'eventual'"],
+  ['rqlite/rqlite', "reads: 'eventual'"],
+  ['cassandra', "durability: 'none'"],
+  ['rabbitmq', "durability: 'none'"],
+  ['redpandadata/redpanda', "durability: 'minority-kill'"],
   ['couchdb', "reads: 'eventual'"],
   ['hazelcast/hazelcast', "reads: 'eventual'"],
   ['hazelcast/hazelcast', "partitions: 'may-lose-writes'"],

@@ -11,13 +11,17 @@ import {
 } from '../../../core/promises/registry.ts';
 import type { ClientKind } from './clients/choice.ts';
 import type { Draft, NodesDraft } from './nodes-draft.ts';
-import { variantOf } from './products.ts';
+import { tagsOf, variantOf } from './products.ts';
 
 export function promisesDraft(nodes: NodesDraft, client: ClientKind): Draft {
   const { product, settings = '', serverSettings = [], stockClient, images = [] } = nodes;
   if (product === undefined) return { lines: [], imports: [], rows: [] };
   const variant = variantOf(product, images, settings);
-  const documented = documentedPromises(variant, { all: settings, ofEachServer: serverSettings });
+  const documented = documentedPromises(variant, {
+    all: settings,
+    ofEachServer: serverSettings,
+    tags: tagsOf(product, images),
+  });
   if (documented.length === 0) return undocumentedDraft(variant.title);
   // The user has yet to write any other client, and etcd's watches only without a login.
   const hasCallsFor = (name: PromiseName): boolean =>

@@ -6,7 +6,7 @@ import type { InitRow } from '../row.ts';
 import type { ProjectSurvey } from '../survey.ts';
 import { quotedSource } from '../typescript.ts';
 import { alreadyExists, newConfigPath, writeIgnored, writeNew } from '../write-config.ts';
-import { clientDraft, type ClientKind } from './clients/choice.ts';
+import { clientDraft, type ClientKind, knownClientOf } from './clients/choice.ts';
 import { findGrpcApi, servesGrpc } from './clients/grpc-api.ts';
 import { composeNodes } from './compose/nodes.ts';
 import { imageNodes } from './image-nodes.ts';
@@ -31,7 +31,7 @@ export function writeCluster(
   const api = findGrpcApi(surveyed.tree);
   const ownKind = chosen ?? (servesGrpc(api, surveyed.tree) ? 'grpc' : 'http');
   const nodes = withLogs(nodesOf(source, surveyed, ownKind === 'grpc'), surveyed.tree);
-  const kind = chosen ?? nodes.stockClient?.name ?? nodes.product?.client ?? ownKind;
+  const kind = chosen ?? knownClientOf(nodes) ?? ownKind;
   const client = clientDraft(kind, nodes, api);
   const promises = promisesDraft(nodes, kind);
   const varied = variedDraft(nodes);

@@ -2,6 +2,7 @@
 import { usageError } from '../../../../core/errors.ts';
 import { type StockClientName, stockClients } from '../../../../core/model/stock-clients.ts';
 import { nearestHint } from '../../../../core/text/nearest.ts';
+import type { InitRow } from '../../row.ts';
 import { type Literal, printLiteral } from '../../typescript.ts';
 import type { Draft, NodesDraft } from '../nodes-draft.ts';
 import type { GrpcApi } from './grpc-api.ts';
@@ -19,6 +20,15 @@ export function clientKindNamed(name: string): ClientKind {
   throw usageError(`--client: there is no client "${name}"`, nearestHint(name, names));
 }
 
+/** The client that fits a known product. Servers that accept only TLS need one of the user's. */
+export const knownClientOf = (nodes: NodesDraft): ClientKind | undefined =>
+  hasOnlyTls(nodes) ? 'program' : (nodes.stockClient?.name ?? nodes.product?.client);
+
+const hasOnlyTls = ({ product, settings = '' }: NodesDraft): boolean =>
+  product?.onlyTls?.test(settings) === true;
+
+const tlsRow: InitRow = ['warning', 'the servers accept only TLS', 'their stock client has none'];
+
 export interface ClientDraft extends Draft {
   /** The npm packages that it needs, with their versions. */
   readonly packages?: Readonly<Record<string, string>>;
@@ -26,12 +36,17 @@ export interface ClientDraft extends Draft {
 
 export function clientDraft(
   kind: ClientKind,
-  { stockClient, product }: NodesDraft,
+  nodes: NodesDraft,
   api: GrpcApi | undefined,
 ): ClientDraft {
+  const { stockClient, product } = nodes;
   if (kind === 'http') return knownHttpDraft(product) ?? httpDraft;
   if (kind === 'grpc') return grpcDraft(api);
-  if (kind === 'program') return programDraft;
+  if (kind === 'program')
+    return {
+      ...programDraft,
+      rows: [...programDraft.rows, ...(hasOnlyTls(nodes) ? [tlsRow] : [])],
+    };
   const { servers, packages, settings: accepted } = stockClients[kind];
   const settings = [...(stockClient?.settings ?? [])].filter(([name]) =>
     accepted.some((each) => each === name),

@@ -17,6 +17,7 @@ import { cockroachInitLines } from './cockroach-init.ts';
 import { includeText } from './companions.ts';
 import { credentialsOf } from './credentials.ts';
 import { type ServiceFamily, nodesIn } from './families.ts';
+import { flagReceiverOf } from './flag-receiver.ts';
 import { creatorLines } from './redis-cluster.ts';
 import { type DraftedRole, jobLines, portsOf } from './role-changes.ts';
 import { clusterRuntime } from './runtime.ts';
@@ -85,6 +86,7 @@ export function composeNodes(
     images,
     settings,
     serverSettings: servingMembersOf(store).map((member) => member.settings),
+    serverPrograms: serving.flatMap(({ members }) => members.map(flagReceiverOf)),
     stockClient: stockName && { name: stockName, settings: credentials!.settings },
   };
 }

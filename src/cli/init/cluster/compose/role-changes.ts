@@ -8,6 +8,7 @@ import type { Ports } from '../../../../config/definitions/define-server.ts';
 import { fillIn } from '../../scaffold.ts';
 import { fieldName, type Literal, printLiteral } from '../../typescript.ts';
 import { guess } from '../nodes-draft.ts';
+import { sshPort } from '../port-settings.ts';
 import { stockClientOf } from '../products.ts';
 import { clientPortOf } from './client-port.ts';
 import type { ClusterFile } from './cluster-file.ts';
@@ -52,7 +53,7 @@ export function portsOf(
   const isCertain = chosen.ports?.client === ports?.client;
   const inferred = members.map(({ name }) => memberPorts?.get(name) ?? ports);
   const found = members.map(
-    (member, index) => clientPortOf(member, speaksGrpc) ?? inferred[index]?.client,
+    (member, index) => clientPortOf(member, speaksGrpc) ?? inferredClientPort(inferred[index]),
   );
   const clients = found.map((port) => port ?? fallbackPort);
   const role = fieldName(group.name);
@@ -75,6 +76,16 @@ export function portsOf(
     clients,
     lines: [`${opening}: { client: ${clients[0]!} }, members: { ${comment}`, ...entries, '} },'],
   };
+}
+
+/** The next best port if that is sshd's. One that peers use comes last. */
+function inferredClientPort(inferred: Ports | undefined): number | undefined {
+  if (inferred === undefined) return undefined;
+  const { client, others = {}, optional = [], peers = [] } = inferred;
+  const unclaimed = optional.filter((port) => !peers.includes(port));
+  return [client, ...Object.values(others), ...unclaimed, ...peers].find(
+    (port) => port !== sshPort,
+  );
 }
 
 /** The other ports stay reachable for peers. They are optional, because some may never open. */

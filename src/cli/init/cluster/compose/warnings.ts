@@ -49,7 +49,8 @@ export function warningRows(
     );
   if (product?.requires?.setting.test(settings) === false)
     warn(product.requires.problem, product.requires.remedy);
-  if (/--tls-port|listen.client.urls[= ]https|--certs-dir|--tlscert/i.test(settings))
+  const usesTls = /--tls-port|listen.client.urls[= ]https|--certs-dir|--tlscert/i.test(settings);
+  if (usesTls && !product?.onlyTls?.test(settings))
     warn('the servers use TLS', 'the client needs a port without it');
   return rows;
 }

@@ -1,6 +1,6 @@
 /** Drafts the nodes of a cluster whose members are started by one command line each. */
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import type { Product } from '../../../../core/products/product.ts';
 import { fillInMark } from '../../../../core/seams/client-bug.ts';
 import { readProjectFile } from '../../project-files.ts';
@@ -66,6 +66,7 @@ export function localNodes(
     // A variant is recognised by a program at the start of a line.
     settings: [program[0], ...serverSettings].join('\n'),
     serverSettings,
+    serverPrograms: members.map(flagReceiverOf),
     stockClient: stockName && { name: stockName, settings: new Map() },
   };
 }
@@ -91,6 +92,10 @@ export function skeletonNodes({ findings, product }: ProjectSurvey): NodesDraft 
     stockClient: undefined,
   };
 }
+
+/** Only a line with a single command gives an added argument to its first program. */
+const flagReceiverOf = ({ line, words }: MemberCommand): string =>
+  /[|;#]|(?<!>)&/.test(line) ? '' : basename(fromProgram(words)[0] ?? '');
 
 const joins = (line: string): boolean => /join|\s-j\s|--(peer|seed|leader)\S*addr/i.test(line);
 

@@ -71,6 +71,7 @@ export function observedNodes(start: ObservedStart, speaksGrpc: boolean): NodesD
     product,
     settings: allSettings,
     serverSettings: front.map((server) => settings.get(server)!),
+    serverPrograms: front.map(programOf),
     stockClient: stockName && { name: stockName, settings: new Map() },
   };
 }
