@@ -29,8 +29,8 @@ export async function openEtcdChannel(
   api: EtcdApi,
   address: Address,
   login?: EtcdLogin,
+  signal: AbortSignal = AbortSignal.timeout(openMsMax),
 ): Promise<EtcdChannel> {
-  const signal = AbortSignal.timeout(openMsMax);
   const connection = await (api === 'grpc' ? GrpcConnection : HttpConnection).open(address, signal);
   try {
     return connection instanceof GrpcConnection
@@ -42,7 +42,7 @@ export async function openEtcdChannel(
   }
 }
 
-/** The API to use at an address whose gateway is known to work. */
+/** The API to use at an address whose node is known to respond. */
 export async function detectApi(address: Address): Promise<EtcdApi> {
   try {
     const { connection } = await openEtcdChannel('grpc', address);
@@ -50,6 +50,21 @@ export async function detectApi(address: Address): Promise<EtcdApi> {
     return 'grpc';
   } catch {
     return 'gateway';
+  }
+}
+
+/** A member that reads a `--config-file` has none, unless that enables it. */
+export async function hasGateway(address: Address, signal: AbortSignal): Promise<boolean> {
+  const connection = await HttpConnection.open(address, signal);
+  try {
+    const request = { method: 'POST', path: '/v3/cluster/member/list', body: {} } as const;
+    return (await connection.ask(request, signal)).status !== 404;
+  } catch {
+    // With `--listen-client-http-urls`, the port speaks only gRPC.
+    signal.throwIfAborted();
+    return false;
+  } finally {
+    connection.close();
   }
 }
 

@@ -14,10 +14,17 @@ interface GrpcMethod {
 const schema = `
   syntax = "proto3";
 
-  message Header { int64 revision = 3; }
-  message KeyValue { bytes value = 5; }
+  message Header { uint64 member_id = 2; int64 revision = 3; }
+  message KeyValue { bytes key = 1; int64 mod_revision = 3; bytes value = 5; }
 
-  message RangeRequest { bytes key = 1; bool serializable = 7; }
+  message RangeRequest {
+    bytes key = 1;
+    bytes range_end = 2;
+    int64 limit = 3;
+    int64 revision = 4;
+    bool serializable = 7;
+    bool keys_only = 8;
+  }
   message RangeResponse { Header header = 1; repeated KeyValue kvs = 2; }
 
   message PutRequest { bytes key = 1; bytes value = 2; }
@@ -41,10 +48,36 @@ const schema = `
   message AuthenticateResponse { Header header = 1; string token = 2; }
 
   message MemberListRequest {}
-  message MemberListResponse { Header header = 1; }
+  message Member { uint64 ID = 1; }
+  message MemberListResponse { Header header = 1; repeated Member members = 2; }
+
+  message StatusRequest {}
+  message StatusResponse { Header header = 1; string version = 2; uint64 leader = 4; }
 
   message HashKVRequest { int64 revision = 1; }
   message HashKVResponse { Header header = 1; uint32 hash = 2; int64 compact_revision = 3; }
+
+  message WatchCreateRequest { bytes key = 1; bytes range_end = 2; int64 start_revision = 3; }
+  message WatchProgressRequest {}
+  message WatchRequest {
+    oneof request {
+      WatchCreateRequest create_request = 1;
+      WatchProgressRequest progress_request = 3;
+    }
+  }
+  message Event {
+    enum EventType { PUT = 0; DELETE = 1; }
+    EventType type = 1;
+    KeyValue kv = 2;
+  }
+  message WatchResponse {
+    Header header = 1;
+    bool created = 3;
+    bool canceled = 4;
+    int64 compact_revision = 5;
+    string cancel_reason = 6;
+    repeated Event events = 11;
+  }
 `;
 
 /** The service and the method behind each path of the gateway. */
@@ -56,6 +89,8 @@ const names = {
   'auth/authenticate': ['Auth', 'Authenticate'],
   'cluster/member/list': ['Cluster', 'MemberList'],
   'maintenance/hashkv': ['Maintenance', 'HashKV'],
+  'maintenance/status': ['Maintenance', 'Status'],
+  watch: ['Watch', 'Watch'],
 } as const;
 
 export type MethodPath = keyof typeof names;

@@ -1,6 +1,6 @@
 /**
  * A client's session with one etcd node: each call is one request on one connection, never retried.
- * Only watches have other connections, to the JSON gateway.
+ * Only watches have other connections.
  */
 import { storedNumber } from '../../src/core/data/padded-value.ts';
 import { asRead, SessionError } from '../../src/core/model/error-registry.ts';
@@ -19,6 +19,8 @@ export type EtcdSession = RegisterSession & RevisionCalls;
 
 interface SessionOptions extends Pick<EtcdOptions, 'serializableReads'> {
   readonly api: EtcdApi;
+  /** The API for watches ['gateway']. */
+  readonly watchApi?: EtcdApi;
   readonly pad?: PadValue | undefined;
 }
 
@@ -31,7 +33,7 @@ const writesPerWatch = 20;
 /** Resolves when the node has responded for the first time; rejects with `not-connected`. */
 export async function openSession(
   address: Address,
-  { api, serializableReads, pad }: SessionOptions,
+  { api, watchApi = 'gateway', serializableReads, pad }: SessionOptions,
   login?: EtcdLogin,
 ): Promise<EtcdSession> {
   const { connection, ask } = await openEtcdChannel(api, address, login);
@@ -66,7 +68,7 @@ export async function openSession(
       if (watch === undefined || watch.isOver || watch.nextRevision !== fromRevision || isDue) {
         watch?.close();
         writesSinceOpen = 0;
-        watch = new EtcdWatch(address, fromRevision);
+        watch = new EtcdWatch(watchApi, address, fromRevision);
       }
       return watch.read().catch(throwAsRead);
     },
@@ -74,7 +76,8 @@ export async function openSession(
       const { value, revision } = await read(key, signal);
       return { value: typeof value === 'string' ? storedNumber(key, value) : value, revision };
     },
-    'read-progress': (fromRevision) => readProgress(address, fromRevision).catch(throwAsRead),
+    'read-progress': (fromRevision) =>
+      readProgress(watchApi, address, fromRevision).catch(throwAsRead),
     isOpen: () => connection.isOpen,
     close() {
       watch?.close();

@@ -10,33 +10,41 @@
  */
 import type { DigestRequest, StateDigest } from '../../src/core/seams/node.ts';
 import type { Address } from '../../src/core/seams/system.ts';
-import type { HttpConnection } from '../sdk/host/http-connection.ts';
-import { callGateway, type GatewayJson } from './gateway.ts';
-import { hashKv } from './hash-kv.ts';
+import { type EtcdChannel, openEtcdChannel } from './channel.ts';
+import type { EtcdLogin } from './gateway.ts';
+import { revisionIn } from './requests.ts';
 
 /** From the zero byte to the zero byte, in base64, means all keys. */
 const anyKey = { key: 'AA==', range_end: 'AA==', limit: 1, keys_only: true, serializable: true };
 
-/** Undefined if the member has no comparable hash. It serves all requests without the others. */
+/**
+ * Undefined if the member has no comparable hash. It serves all requests without the others. They
+ * use gRPC, because the gateway of 3.4 and early 3.5 has one path for `HashKV` and for `Hash`.
+ */
 export async function askStateDigest(
   address: Address,
-  connection: HttpConnection,
   { index = 0 }: DigestRequest,
   signal: AbortSignal,
+  login?: EtcdLogin,
 ): Promise<StateDigest | undefined> {
-  const call = (path: string, body: GatewayJson): Promise<GatewayJson> =>
-    callGateway(connection, path, body, signal);
+  let channel: EtcdChannel | undefined;
   try {
-    const result = await hashKv(address, index, connection.authorization, signal);
-    const { hash, revision, compactRevision } = result;
-    const { kvs } = await call('kv/range', { ...anyKey, revision });
+    channel = await openEtcdChannel('grpc', address, login, signal);
+    const { ask } = channel;
+    // Revision 0 is the latest.
+    const hashed = await ask({ path: 'maintenance/hashkv', body: { revision: index } }, signal);
+    const revision = index || revisionIn(hashed);
+    const { kvs } = await ask({ path: 'kv/range', body: { ...anyKey, revision } }, signal);
     if (kvs === undefined) return undefined;
     // This fails if a compaction has reached the revision.
-    await call('kv/range', { ...anyKey, revision: revision - 1 });
-    const { version } = await call('maintenance/status', {});
+    await ask({ path: 'kv/range', body: { ...anyKey, revision: revision - 1 } }, signal);
+    const { version } = await ask({ path: 'maintenance/status', body: {} }, signal);
+    const compactRevision = Math.max(0, Number(hashed['compact_revision'] ?? 0));
     const scope = `etcd ${String(version)}, compacted to ${compactRevision}`;
-    return { index: revision, digest: String(hash), scope };
+    return { index: revision, digest: String(Number(hashed['hash'] ?? 0)), scope };
   } catch {
     return undefined;
+  } finally {
+    channel?.connection.close();
   }
 }

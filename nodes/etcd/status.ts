@@ -33,7 +33,7 @@ export async function askEtcdStatus(
     if (raft === undefined) throw new Error('/debug/vars shows no running Raft node');
     if (hasOldList && raft.leaderId !== noMember && !nameOf(raft.leaderId)) await listMembers();
     const leader = nameOf(raft.leaderId);
-    const state = digest && (await askStateDigest(address, connection, digest, signal));
+    const state = digest && (await askStateDigest(address, digest, signal));
     return {
       node,
       role: leader === node ? 'leader' : 'follower',

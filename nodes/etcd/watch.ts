@@ -1,6 +1,6 @@
 /**
- * A watch of all keys through etcd's gateway. Its stream stays open between the client's calls, as
- * that of a Kubernetes informer does, and has a separate connection.
+ * A watch of all keys. Its stream stays open between the client's calls, as that of a Kubernetes
+ * informer does, and has a separate connection.
  */
 import { storedNumber } from '../../src/core/data/padded-value.ts';
 import { messageOf } from '../../src/core/errors.ts';
@@ -8,7 +8,9 @@ import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { Address } from '../../src/core/seams/system.ts';
 import type { Compacted, WatchedEvent } from '../../workloads/watch.ts';
 import { HttpConnection } from '../sdk/host/http-connection.ts';
+import type { EtcdApi } from './channel.ts';
 import { type GatewayJson, isGatewayJson } from './gateway.ts';
+import { openGrpcWatch } from './grpc-watch.ts';
 import { watchRequestOf } from './requests.ts';
 
 /** How long a call waits for an event before it returns none. */
@@ -23,9 +25,9 @@ export class EtcdWatch {
   #end: Compacted | SessionError | undefined;
   #onChange: (() => void) | undefined;
 
-  constructor(address: Address, fromRevision: number) {
+  constructor(api: EtcdApi, address: Address, fromRevision: number) {
     this.nextRevision = fromRevision;
-    void this.#follow(address, fromRevision)
+    void this.#follow(resultsOf(api, address, fromRevision, this.#closed.signal))
       .catch((error: unknown) =>
         error instanceof SessionError
           ? error
@@ -68,17 +70,13 @@ export class EtcdWatch {
   }
 
   /** Resolves if the events are compacted, and rejects if the stream ends otherwise. */
-  async #follow(address: Address, fromRevision: number): Promise<Compacted> {
-    const { signal } = this.#closed;
-    const connection = await HttpConnection.open(address, signal);
-    const { path, body } = watchRequestOf(fromRevision);
-    const lines = connection.lines({ method: 'POST', path: `/v3/${path}`, body }, signal);
-    for await (const line of lines) {
-      const result = watchResultOf(line);
+  async #follow(results: AsyncIterable<GatewayJson>): Promise<Compacted> {
+    for await (const result of results) {
       // etcd still has the events of the revision that it has compacted to.
       const compactRevision = Number(result['compact_revision'] ?? 0);
       if (compactRevision > 0) return { compacted: compactRevision - 1 };
-      if (result['canceled'] === true) throw new SessionError('node-failed', line.slice(0, 200));
+      if (result['canceled'] === true)
+        throw new SessionError('node-failed', JSON.stringify(result).slice(0, 200));
       const events = eventsIn(result);
       if (events.length === 0) continue;
       this.#events = this.#events.concat(events);
@@ -86,6 +84,19 @@ export class EtcdWatch {
     }
     throw new SessionError('connection-lost', 'the stream of events ended');
   }
+}
+
+async function* resultsOf(
+  api: EtcdApi,
+  address: Address,
+  fromRevision: number,
+  signal: AbortSignal,
+): AsyncGenerator<GatewayJson, void> {
+  const { path, body } = watchRequestOf(fromRevision);
+  if (api === 'grpc') return yield* (await openGrpcWatch(address, body, signal)).results;
+  const connection = await HttpConnection.open(address, signal);
+  const lines = connection.lines({ method: 'POST', path: `/v3/${path}`, body }, signal);
+  for await (const line of lines) yield watchResultOf(line);
 }
 
 /** One message of a watch's stream. Throws if it reports an error. */

@@ -1,13 +1,14 @@
 /** The stock client for etcd: the sessions of the built-in system, at the user's own members. */
-import { detectApi, type EtcdApi } from '../../nodes/etcd/channel.ts';
-import { callGateway, type GatewayJson, logIn } from '../../nodes/etcd/gateway.ts';
-import { askRaftStatus } from '../../nodes/etcd/raft-status.ts';
-import { rangeRequestOf } from '../../nodes/etcd/requests.ts';
+import { detectApi, type EtcdApi, hasGateway, openEtcdChannel } from '../../nodes/etcd/channel.ts';
+import type { GatewayJson } from '../../nodes/etcd/gateway.ts';
+import { askRaftStatus, type RaftStatus } from '../../nodes/etcd/raft-status.ts';
+import { rangeRequestOf, type UnaryRequest } from '../../nodes/etcd/requests.ts';
 import { openSession } from '../../nodes/etcd/session.ts';
 import { askStateDigest } from '../../nodes/etcd/state-digest.ts';
 import { HttpConnection } from '../../nodes/sdk/host/http-connection.ts';
 import { environmentError, messageOf } from '../core/errors.ts';
 import type { StockClientSettings } from '../core/model/stock-clients.ts';
+import { checkEtcdVariable } from './etcd-variables.ts';
 import { closeWith } from './lifetime.ts';
 import { askEach, loginRefused, listNodes, notJoined } from './servers.ts';
 import type { LoadedClient, Server, StockClient } from './stock-client.ts';
@@ -26,42 +27,59 @@ export const etcdClient: StockClient = {
     },
   },
   promises: { deletes: 'true' },
+  checksSettings: true,
   load,
 };
 
 const needsLogin = /user name is empty|authentication failed|permission denied/;
 
+interface Apis {
+  readonly api: EtcdApi;
+  readonly watchApi: EtcdApi;
+}
+
 function load({ user = 'root', password }: StockClientSettings): LoadedClient {
   const login = password ? { name: user, password } : undefined;
   const nodesById = new Map<unknown, string>();
-  const apisByNode = new Map<string, EtcdApi>();
+  const apisByNode = new Map<string, Apis>();
 
   /** Logs in only if the server demands it, because a login needs a quorum. */
-  async function ask(server: Server, lifetime: AbortSignal, path: string, body: GatewayJson = {}) {
-    const connection = await open(server, lifetime);
+  async function ask(
+    { node, address }: Server,
+    lifetime: AbortSignal,
+    request: UnaryRequest,
+  ): Promise<GatewayJson> {
+    const api = apisByNode.get(node)?.api ?? (await detectApi(address));
+    const askAs = async (identity: typeof login): Promise<GatewayJson> => {
+      const channel = await openEtcdChannel(api, address, identity, lifetime);
+      closeWith(lifetime, () => channel.connection.close());
+      return await channel.ask(request, lifetime);
+    };
     try {
-      return await callGateway(connection, path, body, lifetime);
+      return await askAs(undefined);
     } catch (error) {
       if (login === undefined || !needsLogin.test(messageOf(error))) throw error;
-      await logIn(connection, login, lifetime);
-      return await callGateway(connection, path, body, lifetime);
+      return await askAs(login);
     }
   }
 
   async function describe(server: Server, lifetime: AbortSignal) {
     try {
-      const { path, body } = rangeRequestOf('dsp', true);
-      await ask(server, lifetime, path, body);
-      const { header, members } = await ask(server, lifetime, 'cluster/member/list');
+      await ask(server, lifetime, rangeRequestOf('dsp', true));
+      const { header, members } = await ask(server, lifetime, listMembers);
       const memberIds = (members as readonly GatewayJson[]).map((member) => member['ID']);
-      return { id: (header as GatewayJson)['member_id'], memberIds };
+      const apis: Apis = {
+        api: await detectApi(server.address),
+        watchApi: (await hasGateway(server.address, lifetime)) ? 'gateway' : 'grpc',
+      };
+      return { id: (header as GatewayJson)['member_id'], memberIds, apis };
     } catch (error) {
       throw needsLogin.test(messageOf(error)) ? loginRefused(server, error) : error;
     }
   }
 
-  async function idsFromGateway(server: Server, lifetime: AbortSignal) {
-    const { header, leader } = await ask(server, lifetime, 'maintenance/status');
+  async function idsFromApi(server: Server, lifetime: AbortSignal) {
+    const { header, leader } = await ask(server, lifetime, readStatus);
     return { id: (header as GatewayJson)['member_id'], leaderId: leader };
   }
 
@@ -69,38 +87,44 @@ function load({ user = 'root', password }: StockClientSettings): LoadedClient {
     async setUp(servers, lifetime) {
       const members = await askEach(servers, lifetime, describe);
       requireOneCluster(members.filter(({ server }) => server.servesClients));
-      for (const { id, server } of members) nodesById.set(id, server.node);
-      await Promise.all(
-        servers.map(async ({ node, address }) => apisByNode.set(node, await detectApi(address))),
-      );
+      for (const { id, server, apis } of members) {
+        nodesById.set(id, server.node);
+        apisByNode.set(server.node, apis);
+      }
     },
     async status(server, lifetime, digest) {
-      const connection = await open(server, lifetime);
-      const raft = await askRaftStatus(connection, lifetime);
-      const { id, leaderId } = raft ?? (await idsFromGateway(server, lifetime));
+      const raft = await raftStatusOf(server, lifetime);
+      const { id, leaderId } = raft ?? (await idsFromApi(server, lifetime));
       // A member that has lost its disk may join again with another id.
       if (!nodesById.has(id)) nodesById.set(id, server.node);
       const leader = nodesById.get(leaderId);
       // A proxy passes each request on to any member.
       if (raft === undefined || nodesById.get(id) !== server.node) return { leader };
-      if (digest && login) await logIn(connection, login, lifetime);
-      const state = digest && (await askStateDigest(server.address, connection, digest, lifetime));
+      const state = digest && (await askStateDigest(server.address, digest, lifetime, login));
       return { leader, generation: raft.term, highWaterMark: raft.commitIndex, state };
     },
     async connect({ node, address }, { options, pad, lifetime }) {
       const serializableReads = options['serializable-reads'] === 'true';
-      const api = apisByNode.get(node) ?? 'gateway';
-      const session = await openSession(address, { api, serializableReads, pad }, login);
+      const apis = apisByNode.get(node) ?? { api: await detectApi(address) };
+      const session = await openSession(address, { ...apis, serializableReads, pad }, login);
       closeWith(lifetime, () => void session.close());
       return session;
     },
+    checkSetting: ({ node }, setting, { log }) => checkEtcdVariable(node, setting, log),
   };
 }
 
-async function open({ address }: Server, lifetime: AbortSignal): Promise<HttpConnection> {
+const listMembers: UnaryRequest = { path: 'cluster/member/list', body: {} };
+const readStatus: UnaryRequest = { path: 'maintenance/status', body: {} };
+
+/** Undefined for a proxy, and at a port that speaks only gRPC. */
+async function raftStatusOf(
+  { address }: Server,
+  lifetime: AbortSignal,
+): Promise<RaftStatus | undefined> {
   const connection = await HttpConnection.open(address, lifetime);
   closeWith(lifetime, () => connection.close());
-  return connection;
+  return await askRaftStatus(connection, lifetime).catch(() => undefined);
 }
 
 interface Member {

@@ -8,6 +8,7 @@
  */
 import type { KnownCalls } from '../../workloads/registry.ts';
 import type { Promises } from '../core/model/promises.ts';
+import type { PassedSetting, SettingCheck } from '../core/model/read-back.ts';
 import type { StockClientSettings } from '../core/model/stock-clients.ts';
 import type { DigestRequest, StateDigest } from '../core/seams/node.ts';
 import type { NodeAddress, OptionValues, PadValue, SessionFields } from '../core/seams/system.ts';
@@ -27,6 +28,8 @@ export interface StockClient {
   readonly paddedBytesMax?: number;
   /** A server reports only whether it leads itself, and not whom it follows. */
   readonly reportsOnlyItself?: true;
+  /** Its loaded client has `checkSetting`. */
+  readonly checksSettings?: true;
   /** `folder` is that of the configuration file, where the user's packages are found. */
   load(settings: StockClientSettings, folder: string): Promise<LoadedClient> | LoadedClient;
 }
@@ -46,6 +49,18 @@ export interface LoadedClient {
   /** Rejects only if the server itself does not work. */
   status(server: Server, lifetime: AbortSignal, digest?: DigestRequest): Promise<StockStatus>;
   connect(home: Server, context: StockContext): Promise<StockSession>;
+  /** Absent if these servers do not show their settings. */
+  checkSetting?(
+    server: Server,
+    setting: PassedSetting,
+    context: SettingContext,
+  ): Promise<SettingCheck> | SettingCheck;
+}
+
+export interface SettingContext {
+  /** The lines that the server has logged so far. */
+  readonly log: Iterable<string>;
+  readonly lifetime: AbortSignal;
 }
 
 /** A node that may speak the client's protocol. */

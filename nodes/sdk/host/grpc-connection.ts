@@ -1,5 +1,5 @@
 /**
- * Unary gRPC calls without TLS, over a single connection that is never reopened. Errors mean the
+ * gRPC calls without TLS, over a single connection that is never reopened. Errors mean the
  * same as those of `HttpConnection`. A channel of grpc-js would reconnect on its own, and queue
  * calls meanwhile, so that a call which was never sent would look like one that was.
  */
@@ -15,6 +15,11 @@ import { openSocket } from './open-socket.ts';
 export type GrpcResponse =
   | { readonly isOk: true; readonly message: Buffer }
   | { readonly isOk: false; readonly description: string };
+
+export interface GrpcStream {
+  send(message: Uint8Array): void;
+  readonly messages: AsyncIterable<Buffer>;
+}
 
 /** A message follows a byte for its compression and four for its length. */
 const prefixBytes = 5;
@@ -76,6 +81,18 @@ export class GrpcConnection {
     }
   }
 
+  /** Opens a call in which both sides send messages, until it or the connection ends. */
+  stream(path: string): GrpcStream {
+    if (!this.isOpen) throw new SessionError('not-sent');
+    const stream = this.#openStream(path);
+    // Reading the messages reports it.
+    stream.on('error', () => {});
+    return {
+      send: (message) => void stream.write(withPrefix(message)),
+      messages: messagesIn(stream),
+    };
+  }
+
   close(): void {
     this.#destroy(new SessionError('connection-lost'));
   }
@@ -108,6 +125,20 @@ function withPrefix(message: Uint8Array): Buffer {
   framed.writeUInt32BE(message.length, 1);
   framed.set(message, prefixBytes);
   return framed;
+}
+
+async function* messagesIn(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer, void> {
+  let unread = Buffer.alloc(0);
+  for await (const chunk of chunks) {
+    unread = Buffer.concat([unread, chunk]);
+    while (unread.length >= prefixBytes) {
+      if (unread[0] !== 0) throw new SessionError('bad-answer', 'a message is compressed');
+      const end = prefixBytes + unread.readUInt32BE(1);
+      if (unread.length < end) break;
+      yield unread.subarray(prefixBytes, end);
+      unread = unread.subarray(end);
+    }
+  }
 }
 
 function responseOf({ lastHeaders, body }: Http2Response): GrpcResponse {

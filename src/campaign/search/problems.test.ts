@@ -38,3 +38,21 @@ test('a failed start that stays unexplained is reported at the end', () => {
   problems.noteFailedStart([refused, harmless], 'no such engine');
   expect(problems.lines()).toEqual(['a run with engine=x, batch=1 tested nothing: no such engine']);
 });
+
+test('a setting that a server ignores is left out, and one that it does not show is named', () => {
+  const problems = new Problems(() => {});
+  const applied = problems.noteReadBack(
+    [refused, harmless, other],
+    [
+      { option: 'engine=x', outcome: 'ignored', evidence: 'n1 reports engine as y' },
+      { option: 'batch=1', outcome: 'applied' },
+      { option: 'cache=0', outcome: 'unknown' },
+    ],
+  );
+  expect(applied).toEqual([harmless, other]);
+  expect([refused, harmless, other].filter((each) => problems.isRefused(each))).toEqual([refused]);
+  expect(problems.lines()).toEqual([
+    'engine=x has no effect: n1 reports engine as y, so it is left out',
+  ]);
+  expect(problems.unverifiedSettings()).toEqual(['cache=0']);
+});

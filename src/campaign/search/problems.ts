@@ -1,4 +1,5 @@
 /** The runs of a search that have tested nothing. Each reason is one note, and no finding. */
+import { ignoredText, type SettingReadBack } from '../../core/model/read-back.ts';
 import { messageTitle } from '../../core/text/log-message.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { type Choice, choiceText, type Draw, nameOfChoice } from './choice.ts';
@@ -21,6 +22,8 @@ export class Problems {
   /** By the names of choices. */
   readonly #started = new Set<string>();
   readonly #refused = new Set<string>();
+  /** The drawn settings that some run has had, and whether any has read them back. */
+  readonly #isReadBack = new Map<string, boolean>();
   /** Those that no single choice explains yet. */
   #failedStarts: FailedStart[] = [];
 
@@ -46,6 +49,27 @@ export class Problems {
   noteStart(draw: Draw): void {
     for (const choice of draw) this.#started.add(nameOfChoice(choice));
     this.#explainFailedStarts();
+  }
+
+  /** Returns the draw without the settings that a server ignores, which are left out from now. */
+  noteReadBack(draw: Draw, results: readonly SettingReadBack[]): Draw {
+    const ignored = new Set<Choice>();
+    for (const choice of draw.filter(({ kind }) => kind === 'setting')) {
+      const result = results.find(({ option }) => option === choice.value);
+      const isKnown = result !== undefined && result.outcome !== 'unknown';
+      this.#isReadBack.set(choice.value, isKnown || this.#isReadBack.get(choice.value) === true);
+      if (result?.outcome !== 'ignored') continue;
+      ignored.add(choice);
+      this.#refused.add(nameOfChoice(choice));
+      const text = ignoredText(choice.value, shortened(result.evidence, lengthMax));
+      this.add(`${text}, so it is left out`, nameOfChoice(choice));
+    }
+    return draw.filter((choice) => !ignored.has(choice));
+  }
+
+  /** The drawn settings that no server has shown. */
+  unverifiedSettings(): string[] {
+    return [...this.#isReadBack].filter(([, isKnown]) => !isKnown).map(([setting]) => setting);
   }
 
   noteFailedStart(draw: Draw, why: string): void {

@@ -30,6 +30,7 @@ import { type FindingGroup, FindingGroups, flagCommandOf, searchFindingOf } from
 import type { Lane } from './lanes.ts';
 import { addNight, type Nights, readNights } from './nights.ts';
 import { Problems } from './problems.ts';
+import { readBackIn } from './read-back.ts';
 import { hasRunAllSteps, passedStepsIn, plansOfRemainingSteps } from './remaining-steps.ts';
 import { Room } from './room.ts';
 import { allChoicesOf, type SearchSpace, spaceOf } from './space.ts';
@@ -263,7 +264,8 @@ export class Search {
     const outcome = await lane.run(plan, drawSecondsMax);
     const run = 'folder' in outcome && { ...outcome, verdict: readVerdict(outcome.folder) };
     const isStarted = run && hasStarted(run.verdict);
-    if (isStarted) this.#noteFindings(this.#groups.addDraw(run, draw, examined));
+    const applied = isStarted ? this.#problems.noteReadBack(draw, readBackIn(run.folder)) : draw;
+    if (isStarted) this.#noteFindings(this.#groups.addDraw(run, applied, examined));
     else if (run) rmSync(run.folder, { recursive: true, force: true });
     if (signal.aborted && !(run && run.verdict.verdict === 'invalid')) return undefined;
 
@@ -271,7 +273,7 @@ export class Search {
     this.#runs += 1;
     this.#seconds.runs += seconds;
     if (examined) this.#seconds.examinations += seconds;
-    if (isStarted) this.#noteCoverage(draw, run.verdict);
+    if (isStarted) this.#noteCoverage(applied, run.verdict);
     else this.#untested += 1;
     if ('problem' in outcome) this.#problems.noteUntested('a run', outcome.problem);
     else if (run && !isStarted) this.#problems.noteFailedStart(draw, run.verdict.summary);
@@ -319,7 +321,7 @@ export class Search {
         pairs: this.#coverage.among(choices),
         nights: this.#earlier.nights + 1,
         findings: groups.all.map(searchFindingOf),
-        problems: [...this.#problems.lines(), settingsNote(this.#space)],
+        problems: [...this.#problems.lines(), ...settingsNotes(this.#space, this.#problems)],
       },
     };
   }
@@ -331,10 +333,14 @@ const kindOf = ({ verdict, reason, errorCode }: VerdictFile): string =>
   `${verdict} ${reason ?? errorCode}`;
 
 /** A bug that needs a setting passes if the setting is undeclared, or if the server ignores it. */
-const settingsNote = ({ settings }: SearchSpace): string =>
-  settings.length === 0
-    ? "no server setting was varied; declare some in the system's varied"
-    : 'dsp cannot verify that the servers applied the drawn settings; check a new one in their logs';
+function settingsNotes({ settings }: SearchSpace, problems: Problems): string[] {
+  if (settings.length === 0)
+    return ["no server setting was varied; declare some in the system's varied"];
+  const unverified = problems.unverifiedSettings().toSorted().join(', ');
+  return unverified === ''
+    ? []
+    : [`dsp cannot verify that the servers applied ${unverified}; check a new one in their logs`];
+}
 
 /** Without the steps that did not reach their condition. Undefined if none of them did. */
 function testedChoices(draw: Draw, { sweep = [] }: VerdictFile): Draw | undefined {

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 import { roleIn } from '../../../test/support/sole-role.ts';
+import { soleRole } from '../../core/model/topology.ts';
 import type { RoleNode } from '../../core/seams/role.ts';
 import type { System } from '../../core/seams/system.ts';
 import { changed, firstNode } from './definition.fixture.ts';
 import { systemsIn } from './definitions.ts';
+import { withVariedSettings } from './varied-settings.ts';
 
 const varied = {
   batch: { values: ['1'], pass: '--batch {}' },
@@ -34,9 +36,31 @@ test('a varied setting reaches the server only when it is set', () => {
 
 test('an argument that would not reach the server is refused', () => {
   expect(() => made({}).checkOptions!({ batch: '1' }, 3)).toThrow(/no command/);
-  const { command } = roleIn(made({ command: ['/bin/sh', '-ec', 'exec store'] }));
+  const { command } = roleIn(made({ command: ['/bin/sh', '-ec', 'exec store | tee log'] }));
   expect(() => command!(nodeWith({ batch: '1' }))).toThrow(/shell script/);
   expect(command!(nodeWith({ cache: '0' }))).toHaveLength(3);
+});
+
+test.each([
+  ['mkdir d && A=1 exec store 2>&1\n', ["mkdir d && A=1 exec store 2>&1 --batch '1 2'"]],
+  ['store "$@"', ['store "$@"', 'sh', '--batch', '1 2']],
+])('the script %j gives an argument to its server', (script, expected) => {
+  const { command } = roleIn(made({ command: ['sh', '-c', script] }));
+  expect(command!(nodeWith({ batch: '1 2' })).slice(2)).toEqual(expected);
+});
+
+test("an argument is added to a container's command, which replaces the role's", () => {
+  const store = made({});
+  const role = { ...roleIn(store), container: () => ({ command: ['--fast'] }) };
+  const { container } = roleIn(
+    withVariedSettings({ ...store, roles: { [soleRole]: role } }, varied),
+  );
+  expect(container!(nodeWith({ batch: '1' })).command).toEqual(['--fast', '--batch', '1']);
+  expect(container!(nodeWith({ cache: '0' })).command).toEqual(['--fast']);
+});
+
+test('a setting is read back by the name that the server gets', () => {
+  expect(made({}).passedAs).toMatchObject({ batch: 'batch', cache: 'CACHE' });
 });
 
 test.each([{ pass: '--batch' }, { pass: 'batch {}' }, { pass: '--a {}', values: [1] }, {}])(

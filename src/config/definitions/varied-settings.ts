@@ -1,7 +1,8 @@
 /** Turns the entries of `varied` that have `pass` into options, and passes them to the servers. */
 import { usageError } from '../../core/errors.ts';
-import type { Program, Role, RoleNode } from '../../core/seams/role.ts';
+import type { ContainerSettings, Program, Role, RoleNode } from '../../core/seams/role.ts';
 import type { System } from '../../core/seams/system.ts';
+import { quoted } from '../../core/text/shell-quoting.ts';
 import type { SystemDefinition, VariedSetting } from './define-system.ts';
 
 const placeholder = '{}';
@@ -28,6 +29,7 @@ export function withVariedSettings(system: System, varied: SystemDefinition['var
   return {
     ...system,
     varied: Object.fromEntries(values),
+    passedAs: Object.fromEntries(passed.map(([name, { pass }]) => [name, nameIn(pass)])),
     options: { ...Object.fromEntries(help), ...system.options },
     roles: rolesWith(system, passed),
     ...(compose && {
@@ -49,6 +51,9 @@ export function withVariedSettings(system: System, varied: SystemDefinition['var
   };
 }
 
+/** The word before the value: `work_mem` in `-c work_mem={}`. Empty if there is none. */
+const nameIn = (pass: string): string => /(\w[\w.-]*)[= ]\{\}/.exec(pass)?.[1] ?? '';
+
 type Roles = Pick<System, 'roles' | 'plannedRoles'>;
 
 const serverRolesOf = ({ roles, plannedRoles }: Roles): string[] =>
@@ -58,7 +63,7 @@ const serverRolesOf = ({ roles, plannedRoles }: Roles): string[] =>
 function whyNotPassed(system: System, pass: string): string | undefined {
   const roles = serverRolesOf(system).map((name) => system.roles[name]!);
   if (roles.some(({ external }) => external)) return 'the nodes already run';
-  return pass.startsWith('-') && roles.some(({ command }) => command === undefined)
+  return pass.startsWith('-') && roles.some(({ command, container }) => !command && !container)
     ? 'the nodes have no command to add its arguments to'
     : undefined;
 }
@@ -68,6 +73,9 @@ function rolesWith(system: Roles, passed: Passed): System['roles'] {
   const withPassed = (role: Role): Role => ({
     ...role,
     ...programWith(role, passed),
+    ...(role.container && {
+      container: (node) => containerWith(role.container!(node), flagsAt(node, passed)),
+    }),
     ...(role.next && { next: { ...role.next, ...programWith({ ...role, ...role.next }, passed) } }),
   });
   return Object.fromEntries(
@@ -78,28 +86,43 @@ function rolesWith(system: Roles, passed: Passed): System['roles'] {
   );
 }
 
+interface SetOption {
+  readonly pass: string;
+  readonly fill: (text: string) => string;
+}
+
+const setAt = ({ options }: RoleNode, passed: Passed): SetOption[] =>
+  passed
+    .filter(([name]) => Object.hasOwn(options, name))
+    .map(([name, { pass }]) => ({
+      pass,
+      fill: (text) => text.replaceAll(placeholder, () => options[name]!),
+    }));
+
+const flagsAt = (node: RoleNode, passed: Passed): string[] =>
+  setAt(node, passed)
+    .filter(({ pass }) => pass.startsWith('-'))
+    .flatMap(({ pass, fill }) => pass.split(' ').map(fill));
+
+/** The command of a container replaces the role's. The images of databases take flags alone. */
+function containerWith(container: ContainerSettings, flags: readonly string[]): ContainerSettings {
+  const { entrypoint = [], command } = container;
+  if (command === undefined || flags.length === 0) return container;
+  const words = withArguments([...entrypoint, ...command], flags);
+  return {
+    ...container,
+    ...(container.entrypoint && { entrypoint: words.slice(0, entrypoint.length) }),
+    command: words.slice(entrypoint.length),
+  };
+}
+
 function programWith(program: Program, passed: Passed): Program {
   const { command } = program;
-  const setAt = ({ options }: RoleNode): { pass: string; fill: (text: string) => string }[] =>
-    passed
-      .filter(([name]) => Object.hasOwn(options, name))
-      .map(([name, { pass }]) => ({
-        pass,
-        fill: (text) => text.replaceAll(placeholder, () => options[name]!),
-      }));
   return {
-    ...(command && {
-      command(node) {
-        const flags = setAt(node).filter(({ pass }) => pass.startsWith('-'));
-        return withArguments(
-          command(node),
-          flags.flatMap(({ pass, fill }) => pass.split(' ').map(fill)),
-        );
-      },
-    }),
+    ...(command && { command: (node) => withArguments(command(node), flagsAt(node, passed)) }),
     environment(node) {
       const variables = { ...program.environment?.(node) };
-      for (const { pass, fill } of setAt(node)) {
+      for (const { pass, fill } of setAt(node, passed)) {
         const [, name, adds, text] = variableForm.exec(pass) ?? [];
         if (name === undefined) continue;
         const before = adds && variables[name] ? `${variables[name]} ` : '';
@@ -110,14 +133,22 @@ function programWith(program: Program, passed: Passed): Program {
   };
 }
 
+/** A script whose last command is a simple one with `exec`, as those of `localCluster` are. */
+const endsInExec = /(^|[\n;]|&&)\s*(\w+=\S*\s+)*exec\s([^\n;&|#]|(?<=>)&)+$/;
+
 /** A shell would take the arguments for itself, and the setting would count as tested. */
 function withArguments(command: readonly string[], added: readonly string[]): readonly string[] {
   const shell = command.findIndex((word) => /(^|\/)(ba|da|a|z)?sh$/.test(word));
   const isScript = shell >= 0 && /^-[a-z]*c$/.test(command[shell + 1] ?? '');
-  if (added.length > 0 && isScript && !command[shell + 2]?.includes('$@'))
-    throw usageError(
-      `${added.join(' ')} cannot be added to a command that is a shell script`,
-      'pass the setting in a variable that the script reads',
-    );
-  return [...command, ...added];
+  if (added.length === 0 || !isScript) return [...command, ...added];
+  const script = command[shell + 2]?.trimEnd() ?? '';
+  // The first word after a script is its `$0`.
+  const name = command.length > shell + 3 ? [] : ['sh'];
+  if (script.includes('$@')) return [...command, ...name, ...added];
+  if (endsInExec.test(script))
+    return command.with(shell + 2, [script, ...added.map((word) => quoted(word))].join(' '));
+  throw usageError(
+    `${added.join(' ')} cannot be added to a command that is a shell script`,
+    'end the script with exec and the server, or pass the setting in a variable that it reads',
+  );
 }

@@ -11,6 +11,7 @@ import type { Role } from '../../core/seams/role.ts';
 import type { System } from '../../core/seams/system.ts';
 import { probesByName } from '../../network/links/probes-by-name.ts';
 import { awaitSetUp } from '../../stock-clients/await-set-up.ts';
+import { checkSetting } from '../../stock-clients/check-setting.ts';
 import { newLifetime, withLifetime } from '../../stock-clients/lifetime.ts';
 import { stockClientsByName } from '../../stock-clients/registry.ts';
 import { ServerRoles } from '../../stock-clients/server-roles.ts';
@@ -74,6 +75,7 @@ export function withStockClient(
     roles: Object.fromEntries(roles),
     ...(plannedRoles && { plannedRoles }),
     setUpClient: setUpOf(pairing),
+    ...(client.checksSettings && { checkSetting: checkSettingOf(pairing) }),
     ...(definition.connect === undefined && {
       connect: connectOf(pairing),
       paddedBytesMax: client.paddedBytesMax ?? paddedBytes.max,
@@ -104,6 +106,11 @@ const setUpOf =
     const servers = serverRoles.serversAmong(nodes);
     await awaitSetUp((lifetime) => client.setUp(servers, lifetime), readyTimeoutMs, signal);
   };
+
+const checkSettingOf =
+  ({ serverRoles, load }: Pairing): NonNullable<System['checkSetting']> =>
+  async (nodes, setting, logOf) =>
+    await checkSetting(await load(), serverRoles.serversAmong(nodes), setting, logOf);
 
 /** Closes the sockets of an attempt whose operation has timed out long ago. */
 const connectMsMax = 10_000;

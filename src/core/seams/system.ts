@@ -8,6 +8,7 @@ import type { NodeId } from '../model/ids.ts';
 import type { OutsideAddress } from '../model/outside.ts';
 import type { Plan } from '../model/plan.ts';
 import type { Promises } from '../model/promises.ts';
+import type { PassedSetting, SettingCheck } from '../model/read-back.ts';
 import type { EventSources } from '../model/system-events.ts';
 import type { PlannedRole } from '../model/topology.ts';
 import type { Capability } from './capability.ts';
@@ -145,6 +146,8 @@ export interface System<Opened extends Session = Session> extends EventSources {
    * Values of its options that a campaign tries under some seeds, because fixed options hide bugs.
    */
   readonly varied?: Readonly<Record<string, readonly string[]>>;
+  /** For those that dsp passes to the servers itself: the name of the flag or variable. */
+  readonly passedAs?: Readonly<Record<string, string>>;
   /** More such values, which make rare code common. The selftest does not draw them. */
   readonly rarePaths?: Readonly<Record<string, readonly string[]>>;
   /** Workloads that a campaign draws from, besides those of its patterns. */
@@ -215,6 +218,12 @@ export interface System<Opened extends Session = Session> extends EventSources {
   setUp?(nodes: NodeAddresses, context: SetUpContext): Promise<void>;
   /** A stock client's own set-up, which follows `setUp`. It retries, and words its own errors. */
   setUpClient?(nodes: NodeAddresses, readyTimeoutMs: number, signal: AbortSignal): Promise<void>;
+  /** Whether the nodes that serve clients have applied a setting. Only stock clients have this. */
+  checkSetting?(
+    nodes: NodeAddresses,
+    setting: PassedSetting,
+    logOf: (node: string) => Iterable<string>,
+  ): Promise<SettingCheck>;
   /** Nodes that serve no clients. Their clients use other nodes. */
   readonly withoutClients?: readonly NodeId[];
   /** The system has no leader that a fault could target. */

@@ -15,6 +15,7 @@ import { noteIdleTraffic } from './calm-cluster.ts';
 import { runFinalReads } from './final-reads.ts';
 import { recordHeldResources } from './held.ts';
 import { heal, type Load } from './load.ts';
+import { recordSettings } from './read-back.ts';
 import { recover } from './recover.ts';
 import { hasEndedInSetUp, setUp } from './set-up.ts';
 import { settleAfterHealing } from './settle-phase.ts';
@@ -29,6 +30,7 @@ export async function testUnderFaults(
   if (run.earlier === undefined) await setUp(run);
   if (hasEndedInSetUp(run)) return;
   if (run.usesDatabases && !(await run.usesDatabases())) return;
+  if (run.resolved.system.checkSetting) await recordSettings(run);
 
   // The scan runs beside the load, because it takes a moment and the first fault comes later.
   const portScan = cluster.undeclaredPorts?.();

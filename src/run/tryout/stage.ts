@@ -5,7 +5,15 @@
 import { DspError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 
-export type StageName = 'start' | 'calls' | 'cut' | 'restart' | 'data' | 'faults' | 'events';
+export type StageName =
+  | 'start'
+  | 'calls'
+  | 'cut'
+  | 'restart'
+  | 'data'
+  | 'faults'
+  | 'events'
+  | 'settings';
 
 export interface StageResult {
   /** `warning`: a run is possible, but tests less than it seems to. */

@@ -11,7 +11,7 @@ import { checkStart } from './start.ts';
 
 type Stage = (run: ActiveRun) => StageResult | Promise<StageResult>;
 
-const stages: Readonly<Record<Exclude<StageName, 'events'>, Stage>> = {
+const stages: Readonly<Record<Exclude<StageName, 'events' | 'settings'>, Stage>> = {
   start: checkStart,
   calls: tryCalls,
   cut: tryCut,

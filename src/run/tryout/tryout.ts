@@ -18,6 +18,8 @@ import { interceptUncaughtErrors } from '../clients/uncaught-errors.ts';
 import { withFoundPorts } from '../found-ports.ts';
 import type { LiveRun } from '../live-run-input.ts';
 import { liveRun } from '../live-run.ts';
+import type { ActiveRun } from '../phases/active-run.ts';
+import { readSettingsBack } from '../phases/read-back.ts';
 import type { Unsettled } from '../phases/settle.ts';
 import { definitionsIn } from '../plan/definitions.ts';
 import { resolvePlan, runtimeOf } from '../plan/plan.ts';
@@ -25,6 +27,7 @@ import { beginRedaction } from '../recording/redaction.ts';
 import type { RunOptions } from '../run-options.ts';
 import { checkEvents } from './events.ts';
 import { describeFailure, type TryoutFailure } from './failure.ts';
+import { notStartedResult, planWithSettings, settingsResult } from './settings.ts';
 import type { StageName } from './stage.ts';
 import { runStages, type StageListener } from './stages.ts';
 import { neverSettledProblem } from './start.ts';
@@ -44,30 +47,51 @@ export async function tryOut(
   await removeLeftovers(log);
   using temporary = reapedFolder();
   const folder = join(temporary.path, 'run');
-  const { failure } = await withFoundPorts(plan, options, async (each, portSearch) => {
+  const listening: TryoutOptions = {
+    ...options,
+    onResult: (name, { notes = [], ...result }) =>
+      options.onResult(name, { ...result, notes: notes.map((note) => redactor().text(note)) }),
+  };
+  const { failure, tried } = await withFoundPorts(plan, options, async (each, portSearch) => {
     mkdirSync(folder);
-    return { folder, failure: await attempt(each, folder, portSearch, options) };
+    const test = { stages: runStages, portSearch, checksEvents: true };
+    return { folder, tried: each, failure: await attempt(each, folder, test, listening) };
   });
   options.signal.throwIfAborted();
-  if (failure !== undefined) temporary.keep();
+  if (failure === undefined) await trySettings(tried, join(temporary.path, 'settings'), listening);
+  else temporary.keep();
   return failure;
+}
+
+async function trySettings(tried: Plan, folder: string, options: TryoutOptions): Promise<void> {
+  const plan = planWithSettings(tried, resolvePlan(tried, options.definitions).system);
+  if (plan === undefined) return;
+  mkdirSync(folder);
+  const stages = async (run: ActiveRun): Promise<void> =>
+    options.onResult('settings', settingsResult(await readSettingsBack(run)));
+  const failure = await attempt(plan, folder, { stages }, { ...options, onWarning() {} });
+  options.signal.throwIfAborted();
+  if (failure) options.onResult('settings', notStartedResult(failure.message, failure.logLines));
+}
+
+/** What is done with a cluster once it has started. */
+interface ClusterTest {
+  readonly stages: (run: ActiveRun, listener: StageListener) => Promise<void>;
+  readonly portSearch?: LiveRun['portSearch'];
+  readonly checksEvents?: boolean;
 }
 
 async function attempt(
   plan: Plan,
   folder: string,
-  portSearch: LiveRun['portSearch'],
+  { stages, portSearch, checksEvents }: ClusterTest,
   options: TryoutOptions,
 ): Promise<TryoutFailure | undefined> {
-  const { definitions, signal, stopNow, onWarning } = options;
+  const { definitions, signal, stopNow, onWarning, onResult } = options;
   let stage: StageName = 'start';
   let unsettled: Unsettled | undefined;
   const eventProblems: EventProblem[] = [];
-  const listener: StageListener = {
-    onBegin: (name) => void (stage = name),
-    onResult: (name, { notes = [], ...result }) =>
-      options.onResult(name, { ...result, notes: notes.map((note) => redactor().text(note)) }),
-  };
+  const listener: StageListener = { onBegin: (name) => void (stage = name), onResult };
   try {
     const runtime = runtimeOf(plan).make(plan, () => {});
     await using program = await startClientProgram(plan, { definitions, folder, log, signal });
@@ -87,10 +111,10 @@ async function attempt(
       portSearch,
       signal,
       stopNow,
-      test: (run) => runStages(run, listener),
+      test: (run) => stages(run, listener),
     });
     if (unsettled !== undefined) throw neverSettledProblem(unsettled);
-    if (signal.aborted || portSearch?.needsRestart() === true) return undefined;
+    if (!checksEvents || signal.aborted || portSearch?.needsRestart() === true) return undefined;
     stage = 'events';
     const events = checkEvents(plan, folder, eventProblems);
     if (events !== undefined) listener.onResult(stage, events);

@@ -14,12 +14,14 @@ import {
 } from '../stock-client.ts';
 import { redisCalls, redisOffers } from './calls.ts';
 import { fieldsOfInfo, isDisconnectedReplica, openRedis, type RedisCommand } from './connection.ts';
+import { checkRedisSetting } from './settings.ts';
 import { membersIn, ownerOf, hashSlotOf } from './slots.ts';
 
 export const redisClusterClient: StockClient = {
   probe: 'redis',
   offers: () => redisOffers,
   promises: mayServeStaleReads,
+  checksSettings: true,
   load,
 };
 
@@ -42,6 +44,8 @@ function load(settings: StockClientSettings): LoadedClient {
   }
 
   return {
+    checkSetting: (server, setting, { lifetime }) =>
+      checkRedisSetting(server, setting, settings, lifetime),
     async setUp(servers, lifetime) {
       const all = await askEach(servers, lifetime, viewOf);
       const views = all.filter(({ server }) => server.servesClients);

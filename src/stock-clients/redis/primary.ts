@@ -6,6 +6,7 @@
  */
 import { environmentError } from '../../core/errors.ts';
 import { SessionError } from '../../core/model/error-registry.ts';
+import type { PassedSetting, SettingCheck } from '../../core/model/read-back.ts';
 import type { StockClientSettings } from '../../core/model/stock-clients.ts';
 import { withLifetime } from '../lifetime.ts';
 import { askEach, findLeading, leaderNamed, listNodes, notJoined } from '../servers.ts';
@@ -14,6 +15,7 @@ import {
   type LoadedClient,
   mayServeStaleReads,
   type Server,
+  type SettingContext,
   type StockContext,
   type StockClient,
   type StockSession,
@@ -21,11 +23,13 @@ import {
 import { redisCalls, redisOffers } from './calls.ts';
 import { type Fields, isDisconnectedReplica, openRedis } from './connection.ts';
 import { monitoredBy, requireReplicas, sentinelBeside } from './sentinel.ts';
+import { checkRedisSetting } from './settings.ts';
 
 export const redisClient: StockClient = {
   probe: 'redis',
   offers: () => redisOffers,
   promises: mayServeStaleReads,
+  checksSettings: true,
   load: (settings) => new PrimaryClient(settings),
 };
 
@@ -93,6 +97,14 @@ class PrimaryClient implements LoadedClient {
     const { send, info } = await openRedis(primary, this.#settings, lifetime);
     if (info['role'] !== 'master') throw new SessionError('no-leader');
     return { ...redisCalls(() => send, pad), node: primary.node };
+  }
+
+  checkSetting(
+    server: Server,
+    setting: PassedSetting,
+    { lifetime }: SettingContext,
+  ): Promise<SettingCheck> {
+    return checkRedisSetting(server, setting, this.#settings, lifetime);
   }
 
   async #primaryIdFor(

@@ -5,6 +5,7 @@
 import { SessionError } from '../../core/model/error-registry.ts';
 import type { SqlLevel, StockClientSettings } from '../../core/model/stock-clients.ts';
 import { withLifetime } from '../lifetime.ts';
+import { checkReported } from '../reported-setting.ts';
 import { clientServers, findLeading } from '../servers.ts';
 import {
   mayServeStaleReads,
@@ -28,6 +29,7 @@ export const sqlClient = (dialect: SqlDialect): StockClient => ({
     isolation: given.isolation ?? sqlLevelFor(isolation),
   }),
   reportsOnlyItself: true,
+  checksSettings: true,
   load: (settings) => load(dialect, settings),
 });
 
@@ -69,6 +71,10 @@ function load(dialect: SqlDialect, settings: StockClientSettings): LoadedClient 
       if (!(await acceptsWrites(connection))) throw new SessionError('no-leader');
       await connection.useDatabase();
       return { ...sqlSession(dialect, connection, pad, settings.isolation), node: primary.node };
+    },
+    async checkSetting(server, setting, { lifetime }) {
+      const connection = await open(server, lifetime);
+      return checkReported(server.node, setting, await connection.setting(setting.name));
     },
   };
 }

@@ -31,6 +31,8 @@ export interface SqlServerConnection {
   role(): Promise<SqlRole>;
   /** Rises with each failover, if there is one. Only for a server that accepts writes. */
   generation(): Promise<number | undefined>;
+  /** Undefined for a name that the server does not know. */
+  setting(name: string): Promise<string | undefined>;
   /** The server that runs the statements, which may be behind a proxy. Empty if it does not say. */
   instance(): Promise<{ readonly id?: string; readonly port?: number }>;
 }

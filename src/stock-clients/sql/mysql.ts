@@ -83,6 +83,11 @@ function connectionOf(query: SqlQuery, database: string): SqlServerConnection {
       return (await hasSource()) ? 'writable-replica' : 'primary';
     },
     generation: () => Promise.resolve(undefined),
+    async setting(name) {
+      const variable = name.replaceAll('-', '_');
+      const [row] = await query('SHOW GLOBAL VARIABLES WHERE Variable_name = ?', [variable]);
+      return row?.['Value'] as string | undefined;
+    },
     async instance() {
       const id = "CONCAT_WS(' ', @@hostname, @@datadir, @@server_id)";
       return (await readAtPrimary(`SELECT ${id} AS id, @@port AS port`))[0]!;

@@ -91,6 +91,10 @@ function connectionOf(client: Client): SqlServerConnection {
       // The name begins with the timeline.
       return row ? Number.parseInt(String(row['file']).slice(0, 8), 16) : undefined;
     },
+    async setting(name) {
+      const [row] = await query('SELECT current_setting(?, true) AS setting', [name]);
+      return (row!['setting'] as string | null) ?? undefined;
+    },
     instance: async () =>
       (await rowIfSupported(
         'SELECT pg_postmaster_start_time()::text AS id, inet_server_port()::int4 AS port',
