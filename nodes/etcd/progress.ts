@@ -2,7 +2,6 @@
  * Asks a new watch for a progress notification. That is a further request on the watch's stream,
  * which the gateway reads only from a WebSocket once its response has started.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../src/core/errors.ts';
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { Address } from '../../src/core/seams/system.ts';
@@ -66,7 +65,6 @@ function overWebSocket({ host, port }: Address, fromRevision: number): WatchStre
 
 async function overGrpc(address: Address, fromRevision: number): Promise<WatchStream> {
   const closed = new AbortController();
-  using _limit = setTimeout(() => closed.abort(), createMsMax);
   const watch = await openGrpcWatch(address, watchRequestOf(fromRevision).body, closed.signal);
   // A read that outlasts its wait is continued by the next call, so that no result is lost.
   let reading: Promise<IteratorResult<GatewayJson, void>> | undefined;
@@ -74,7 +72,9 @@ async function overGrpc(address: Address, fromRevision: number): Promise<WatchSt
     send: (request) => watch.send(request),
     async receive(waitMs) {
       reading ??= watch.results.next();
-      const next = await Promise.race([reading, sleep(waitMs)]).catch((error: unknown) => {
+      const late = Promise.withResolvers<undefined>();
+      AbortSignal.timeout(waitMs).addEventListener('abort', () => late.resolve(undefined));
+      const next = await Promise.race([reading, late.promise]).catch((error: unknown) => {
         throw new SessionError('connection-lost', messageOf(error));
       });
       if (next === undefined) return undefined;

@@ -52,11 +52,9 @@ test.each([
 test("an argument is added to a container's command, which replaces the role's", () => {
   const store = made({});
   const role = { ...roleIn(store), container: () => ({ command: ['--fast'] }) };
-  const { container } = roleIn(
-    withVariedSettings({ ...store, roles: { [soleRole]: role } }, varied),
-  );
-  expect(container!(nodeWith({ batch: '1' })).command).toEqual(['--fast', '--batch', '1']);
-  expect(container!(nodeWith({ cache: '0' })).command).toEqual(['--fast']);
+  const passing = roleIn(withVariedSettings({ ...store, roles: { [soleRole]: role } }, varied));
+  expect(passing.container!(nodeWith({ batch: '1' })).command).toEqual(['--fast', '--batch', '1']);
+  expect(passing.container!(nodeWith({ cache: '0' })).command).toEqual(['--fast']);
 });
 
 test('a setting is read back by the name that the server gets', () => {

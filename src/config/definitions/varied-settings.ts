@@ -63,7 +63,7 @@ const serverRolesOf = ({ roles, plannedRoles }: Roles): string[] =>
 function whyNotPassed(system: System, pass: string): string | undefined {
   const roles = serverRolesOf(system).map((name) => system.roles[name]!);
   if (roles.some(({ external }) => external)) return 'the nodes already run';
-  return pass.startsWith('-') && roles.some(({ command, container }) => !command && !container)
+  return pass.startsWith('-') && roles.some((role) => !role.command && !role.container)
     ? 'the nodes have no command to add its arguments to'
     : undefined;
 }

@@ -19,9 +19,9 @@ export interface SourcedSetting {
   readonly pass: string;
   readonly source: string;
   /** The tag of every server's image must match. An unknown version has the tag `latest`. */
-  readonly tags?: RegExp;
+  readonly tags?: RegExp | undefined;
   /** Matches the settings of servers that would ignore it, or refuse it. */
-  readonly unless?: RegExp;
+  readonly unless?: RegExp | undefined;
 }
 
 export interface Product extends Documented {

@@ -36,12 +36,13 @@ export const variedSettings = (
   source: string,
   passOf: (name: string) => string,
   values: Readonly<Record<string, readonly string[]>>,
-  conditions: Pick<SourcedSetting, 'tags' | 'unless'> = {},
+  { tags, unless }: Pick<SourcedSetting, 'tags' | 'unless'> = {},
 ): SourcedSetting[] =>
   Object.entries(values).map(([name, each]) => ({
     name,
     values: each,
     pass: passOf(name),
     source,
-    ...conditions,
+    tags,
+    unless,
   }));

@@ -10,7 +10,7 @@ export function flagReceiverOf({ service, stage, image, product }: ServiceFacts)
   if (stage !== undefined && command.length === 0 && entrypoint === undefined) return '';
   const words = [...(entrypoint ?? stage?.entrypoint ?? []), ...command];
   // The official images' script passes its arguments on.
-  const [first = '-'] = words.filter((word) => basename(word) !== 'docker-entrypoint.sh');
+  const first = words.find((word) => basename(word) !== 'docker-entrypoint.sh') ?? '-';
   if (!first.startsWith('-')) return basename(first);
   // It also starts the server if it gets only flags. The scripts of other images may not.
   const isOfficial = !image.includes('/') && product?.officialImages?.includes(imageName(image));
