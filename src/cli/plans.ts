@@ -5,6 +5,7 @@
 import type { CompleteConfig } from '../config/schema.ts';
 import { seedOfRun, settingsFromConfig, type Settings } from '../config/settings.ts';
 import { usageError } from '../core/errors.ts';
+import { commandWorkload } from '../core/model/command-load.ts';
 import type { Plan, SettingSources } from '../core/model/plan.ts';
 import { shardOf, withoutShard } from '../core/model/shard.ts';
 import { planForWorkload, withNeededWorkloads } from '../run/clusters/further-workloads.ts';
@@ -73,6 +74,7 @@ function plansOfAllWorkloads(settings: Settings, definitions: Definitions): Plan
   const planOf = (each: string): Plan =>
     makePlan({ ...settings, options, workload: each }, definitions);
   const first = planOf(workload!);
+  if (first.workload === commandWorkload) return [first];
   if (!hasAllSteps(first)) {
     if (shardOf(first) !== undefined && others.length > 0)
       throw usageError(

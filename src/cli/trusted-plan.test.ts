@@ -1,6 +1,9 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Plan } from '../core/model/plan.ts';
 import { simPlan } from '../run/plan/plan.fixture.ts';
+import { folderWith } from './init/folder.fixture.ts';
 import { trustedPlan } from './trusted-plan.ts';
 
 beforeEach(() => void vi.stubEnv('DSP_TOXIPROXY', '').stubEnv('DSP_IMAGE', ''));
@@ -39,6 +42,19 @@ test('what the user names replaces what the plan names', async () => {
 test('a variable names it too', async () => {
   vi.stubEnv('DSP_TOXIPROXY', './toxiproxy-server');
   expect(await trustedPlan(withProgram, {})).toEqual(withProgram);
+});
+
+test("a recorded command runs only if it is this user's load", async () => {
+  const { folder, holder } = folderWith({ 'mine.mjs': "export default { load: ['./mine'] };" });
+  onTestFinished(() => rmSync(holder, { recursive: true }));
+  const flags = { config: join(folder, 'mine.mjs') };
+  const withLoad = (line: string): Plan => ({
+    ...plan,
+    nemeses: ['sweep'],
+    options: { 'sweep.command': line },
+  });
+  await expect(trustedPlan(withLoad('./mine'), flags)).resolves.toMatchObject(withLoad('./mine'));
+  await expect(trustedPlan(withLoad('./mine -x'), flags)).rejects.toThrow('starts the command');
 });
 
 test('a plan that names no program, image or module is accepted unchanged', async () => {

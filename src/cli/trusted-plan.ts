@@ -6,6 +6,7 @@
 import { resolve } from 'node:path';
 import { findConfig } from '../config/load.ts';
 import { resolveConfig } from '../config/resolve.ts';
+import type { CompleteConfig } from '../config/schema.ts';
 import { type DspError, usageError } from '../core/errors.ts';
 import { commandLoadOf } from '../core/model/command-load.ts';
 import { sweepName } from '../core/model/sweep.ts';
@@ -24,7 +25,7 @@ import { scenarioFileOf, sweepScenario } from '../core/model/scenarios.ts';
  * usage error that names the missing flag.
  */
 export async function trustedPlan(recorded: Plan, flags: ParsedFlags): Promise<Plan> {
-  requireCommand(recorded, flags['command']);
+  await requireCommand(recorded, flags);
   const plan = withConfig(
     withProgram(
       withScenario(withoutTrust(recorded), flags['scenario'] as string | undefined),
@@ -40,12 +41,7 @@ export async function trustedPlan(recorded: Plan, flags: ParsedFlags): Promise<P
   const images = traitsOf(plan.runtime).usesImages ? Object.entries(plan.images) : [];
   if (!namesProgram && images.length === 0 && toxiproxy === undefined && image === undefined)
     return plan;
-  const local = await resolveConfig({
-    flags: typedSettings({ toxiproxy, image }),
-    environment: process.env,
-    path: flags['config'] as string | undefined,
-    folder: process.cwd(),
-  });
+  const local = await localConfig({ toxiproxy, image }, flags);
   // `auto` is the default, so the user has not named a program.
   if (namesProgram && toxiproxy === undefined && local.toxiproxy === 'auto')
     throw refusal('starts the program', 'toxiproxy', plan.toxiproxy);
@@ -58,11 +54,21 @@ export async function trustedPlan(recorded: Plan, flags: ParsedFlags): Promise<P
   };
 }
 
-function requireCommand(plan: Plan, named: unknown): void {
+async function requireCommand(plan: Plan, flags: ParsedFlags): Promise<void> {
   const recorded = plan.nemeses.includes(sweepName) ? commandLoadOf(plan) : undefined;
-  if (recorded !== undefined && recorded !== named)
+  if (recorded === undefined || recorded === flags['command']) return;
+  const { option } = await localConfig({}, flags);
+  if (recorded !== commandLoadOf({ options: option }))
     throw refusal('starts the command', 'command', recorded);
 }
+
+const localConfig = (settings: ParsedFlags, flags: ParsedFlags): Promise<CompleteConfig> =>
+  resolveConfig({
+    flags: typedSettings(settings),
+    environment: process.env,
+    path: flags['config'] as string | undefined,
+    folder: process.cwd(),
+  });
 
 /** A recorded test command is still printed, but not started. */
 function withoutTrust(plan: Plan): Plan {

@@ -18,6 +18,7 @@ const sections = [
   'nemeses',
   'scenarios',
   'stepParts',
+  'load',
   'traffic',
   'explore',
   'effects',

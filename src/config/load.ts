@@ -30,6 +30,7 @@ export interface LoadedConfig {
   readonly nemeses?: unknown;
   readonly scenarios?: unknown;
   readonly stepParts?: unknown;
+  readonly load?: unknown;
   readonly traffic?: unknown;
   readonly explore?: unknown;
   readonly effects?: unknown;
@@ -128,6 +129,7 @@ async function loadFrom(file: string, name: string, load: Load): Promise<LoadedC
     nemeses,
     scenarios,
     stepParts,
+    load: command,
     traffic,
     explore,
     effects,
@@ -141,7 +143,8 @@ async function loadFrom(file: string, name: string, load: Load): Promise<LoadedC
     );
   redactor().names.add(redact);
   const definitions = { systems, workloads, nemeses, scenarios, stepParts };
-  return { name, path: file, values: settings, ...definitions, traffic, explore, effects, redact };
+  const sections = { load: command, traffic, explore, effects, redact };
+  return { name, path: file, values: settings, ...definitions, ...sections };
 }
 
 const addonHint = `this addon was compiled for another Node, and the configuration runs on dsp's ${process.version}: use it from a client program, which runs on yours (docs/start/install.md)`;

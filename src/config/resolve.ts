@@ -6,6 +6,7 @@
 import { usageError } from '../core/errors.ts';
 import { defaultReadyTimeoutMs, type SettingSources } from '../core/model/plan.ts';
 import { derivedSettings, sweepName } from '../core/model/sweep.ts';
+import { settingsOfLoad } from './command-load.ts';
 import { settingError } from './explain.ts';
 import { fields, flagName, fromText, variableName } from './fields.ts';
 import { loadConfig, type LoadedConfig } from './load.ts';
@@ -52,20 +53,32 @@ export const resolveConfig = async (sources: ConfigSources): Promise<CompleteCon
 /** Rejects with a usage error that names the source, the setting and the nearest valid value. */
 export async function resolveWithFile(sources: ConfigSources): Promise<ResolvedConfig> {
   refuseUnknownVariables(sources.environment);
-  const file = await loadConfig(sources.path, sources.folder);
+  return resolveLoaded(await loadConfig(sources.path, sources.folder), sources);
+}
+
+/** Like `resolveWithFile`, for a file that is already loaded. */
+export function resolveLoaded(
+  file: LoadedConfig | undefined,
+  sources: Omit<ConfigSources, 'folder'>,
+): ResolvedConfig {
+  const nameInFile = (key: string): string => [file?.name, key].filter(Boolean).join(': ');
+  const variables = layerOfVariables(sources.environment);
+  const flags = layerOfFlags(sources.flags);
+  const ofLoad = settingsOfLoad(file);
+  const namesWorkload = [variables, flags].some(({ values }) => 'workload' in values);
   const fileAndVariables: readonly Layer[] = [
-    {
-      nameAtSource: (key) => [file?.name, key].filter(Boolean).join(': '),
-      values: file?.values ?? {},
-    },
-    layerOfVariables(sources.environment),
+    { nameAtSource: nameInFile, values: namesWorkload ? {} : ofLoad },
+    { nameAtSource: nameInFile, values: file?.values ?? {} },
+    variables,
   ];
-  const layers = [...fileAndVariables, layerOfFlags(sources.flags), ...(sources.overrides ?? [])];
+  const layers = [...fileAndVariables, flags, ...(sources.overrides ?? [])];
   for (const { nameAtSource, values } of layers) {
     const issue = configSchema.safeParse(values, { reportInput: true }).error?.issues[0];
     if (issue !== undefined) throw settingError(issue, nameAtSource);
   }
   const explicitKeys = new Set(fileAndVariables.flatMap(({ values }) => Object.keys(values)));
+  // Even the default workload must be named again, or the file's `load` would replace it.
+  if (namesWorkload && file?.load !== undefined) explicitKeys.add('workload');
   // dsp extends the default timeout for a node that starts slowly, but never an explicit one. An
   // explicit value that equals the default can only be recognised by being listed here.
   if (layers.some(({ values }) => values['readyTimeoutMs'] === defaultReadyTimeoutMs))

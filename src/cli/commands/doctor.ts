@@ -4,6 +4,7 @@ import { DspCommand } from '../command.ts';
 import { listColumns, print, printJson } from '../output.ts';
 import { paint } from '../paint.ts';
 import { wrappedTable } from '../table.ts';
+import { commandLoadOf } from '../../core/model/command-load.ts';
 import { withSays } from '../../core/model/described.ts';
 import { exitStatus } from '../../core/errors.ts';
 import type { Diagnosis } from '../doctor/doctor.ts';
@@ -32,7 +33,8 @@ export class Doctor extends DspCommand {
       path: undefined,
       folder: process.cwd(),
     });
-    const diagnoses = await examine({ outFolder: config.out, images: config.image });
+    const load = commandLoadOf({ options: config.option });
+    const diagnoses = await examine({ outFolder: config.out, images: config.image, load });
     // `withSays` adds `says`, another name for `description` in the JSON output.
     if (flags.json) printJson(diagnoses.map(withSays));
     else {

@@ -41,7 +41,7 @@ export class Sweep extends DspCommand {
   static override summary = summaries.sweep;
   static override description =
     'Each step passes, fails, is skipped or is not tested. The verdict is unknown if a step that you named or wrote was not tested. ' +
-    'With a COMMAND, or the folder of a test template, that is the load, and dsp needs no client. ' +
+    'With a COMMAND, or the folder of a test template, that is the load, and dsp needs no client; load in the configuration is its default. ' +
     'Reads its settings and exits as dsp test does; the nemesis of the configuration does not apply.';
   static override usage = 'sweep [--only STEPS] [--skip STEPS] [--list] [FLAGS] [-- COMMAND]';
   static override examples = [

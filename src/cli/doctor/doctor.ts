@@ -6,6 +6,7 @@ import { messageOf } from '../../core/errors.ts';
 import { probeClocks } from './clocks.ts';
 import { probeDatabases } from './databases.ts';
 import { probeDisk } from './disk.ts';
+import { probeLoad } from './load.ts';
 import { probeLoopback } from './loopback.ts';
 import type { DoctorProbe, ProbeContext, DoctorResult } from './probe.ts';
 import { probeServedDisks } from './served-disks.ts';
@@ -40,8 +41,10 @@ const probes: Readonly<Record<string, DoctorProbe>> = {
 
 /** Returns one diagnosis per probe, in the order of the list, and then `runtimes`. */
 export async function examine(context: ProbeContext): Promise<Diagnosis[]> {
+  const { load } = context;
+  const all = { ...probes, ...(load && { load: () => probeLoad(load) }) };
   const found = await Promise.all(
-    Object.entries(probes).map(([name, probe]) => diagnose(name, probe, context)),
+    Object.entries(all).map(([name, probe]) => diagnose(name, probe, context)),
   );
   const byName = Object.fromEntries(found.map((each) => [each.name, each]));
   return [...found, { name: 'runtimes', ...diagnoseRuntimes(byName) }];

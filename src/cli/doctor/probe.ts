@@ -10,6 +10,8 @@ export interface ProbeContext {
   readonly outFolder: string;
   /** Container images that replace the public ones, by name. */
   readonly images: Readonly<Record<string, string>>;
+  /** The command line of the configuration's load. */
+  readonly load?: string | undefined;
 }
 
 /** `warn`: something optional is missing. `fail`: dsp cannot run here. */

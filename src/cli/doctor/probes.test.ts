@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { probeDisk } from './disk.ts';
+import { probeLoad } from './load.ts';
 import { probeNode } from './node.ts';
 import type { DoctorProbe } from './probe.ts';
 import { probeNpm, probeToxiproxy, programVersion } from './programs.ts';
@@ -18,6 +19,16 @@ afterEach(() => {
 });
 
 const run = (probe: DoctorProbe, outFolder = folder) => probe({ outFolder, images: {} });
+
+test('a load needs its program, and then a sandbox', async () => {
+  const path = join(folder, 'stress');
+  expect(await probeLoad(path)).toEqual({
+    status: 'warn',
+    description: `the command ${path} was not found`,
+  });
+  writeFileSync(path, '', { mode: 0o755 });
+  expect((await probeLoad(path)).description).toContain('sandbox');
+});
 
 describe('the disk', () => {
   test('is measured in the closest folder that exists, and nothing is left there', async () => {

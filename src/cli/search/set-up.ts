@@ -24,7 +24,7 @@ export function firstRoundOptions(options: Options, config: CompleteConfig): Opt
   if (sweepCommand in options)
     throw usageError(
       '--budget-seconds draws the load, so it needs a client instead of a command',
-      '--repeat runs the sweep with further seeds',
+      '--repeat runs the sweep with further seeds; --workload selects a client in place of a configured load',
     );
   if (chosen !== undefined)
     throw usageError(`--budget-seconds cannot be combined with the option ${chosen}`);

@@ -26,6 +26,11 @@ export interface Config extends SettingsInput {
   readonly scenarios?: readonly ScenarioDefinition[];
   /** Further situations, faults and endings, which a cluster's sweep combines with dsp's own. */
   readonly stepParts?: readonly StepPart[];
+  /**
+   * The command that is the load of a sweep, or the folder of a test template. It runs without a
+   * shell. `--workload` selects a client's workload instead.
+   */
+  readonly load?: string | readonly string[];
   /** The requests that `dsp explore` tests, unless `--workload` selects actions. */
   readonly traffic?: string | TrafficDefinition;
   /** How `dsp explore` compares the results of recorded traffic [like the workload]. */

@@ -128,7 +128,7 @@ export function checkPlan(plan: Plan, definitions: Definitions): ResolvedPlan {
   validateImages(plan, resolved.system, definitions);
   validateBugs(plan, resolved.system, definitions);
   validateEventSources(resolved.system, plan.given?.pattern);
-  validateCalls(resolved, definitions);
+  validateCalls(plan, resolved, definitions);
   validateExternal(plan, resolved);
   validateNemeses(resolved);
   validateCapabilities(plan, resolved);
@@ -301,7 +301,11 @@ function validateBugs(plan: Plan, system: System, definitions: Definitions): voi
   }
 }
 
-function validateCalls({ system, workload }: ResolvedPlan, { workloads }: Definitions): void {
+function validateCalls(
+  plan: Plan,
+  { system, workload }: ResolvedPlan,
+  { workloads }: Definitions,
+): void {
   if (workload.system !== undefined && workload.system !== system.name)
     throw usageError(
       `--workload: ${workload.name} is for the system ${workload.system}, not for ${system.name}`,
@@ -309,10 +313,15 @@ function validateCalls({ system, workload }: ResolvedPlan, { workloads }: Defini
     );
   if (bindCalls(workload, system) !== undefined) return;
   const possible = Object.values(workloads).filter((each) => runsOn(each, system));
+  if (possible.length === 0 && commandLoadOf(plan) !== undefined)
+    throw usageError(
+      `${system.name} has no client, and a command can be the load only in a sweep`,
+      'dsp sweep, with --only for some faults',
+    );
   throw usageError(
     `--workload: ${workload.name} needs ${missingCalls(workload, system)}, which ${system.name} does not offer`,
     possible.length === 0
-      ? 'give your own stress tool or tests as the load, with dsp sweep -- COMMAND; or write a client, and name its calls in offers: [...] of the system'
+      ? 'give your own stress tool or tests as the load, with load: [...] in the configuration or dsp sweep -- COMMAND; or write a client, and name its calls in offers: [...] of the system'
       : `workloads for ${system.name}: ${possible.map((each) => each.name).join(', ')}`,
   );
 }

@@ -14,9 +14,7 @@ export async function tryCalls(run: ActiveRun): Promise<StageResult> {
   const { system, traffic } = run.resolved;
   if (traffic !== undefined) return skipped('there are no actions; dsp explore sends the traffic');
   if (lacksClient(run))
-    return skipped(
-      'there is no client; dsp sweep --only calm -- COMMAND tries a command as the load',
-    );
+    return skipped('the load is a command, which a sweep tries in its step calm');
   if (run.actions !== undefined) return tryActions(run);
   const returned = await makeOfferedCalls(run);
   const warnings = hasRegisters(run) ? await checkRegisters(run) : [];
