@@ -46,6 +46,8 @@ export interface InitOptions {
   readonly procfile?: string | undefined;
   /** The kind of client, for a project that is to be drafted as a cluster. */
   readonly client?: string | undefined;
+  /** The command line of the load, likewise. */
+  readonly load?: string | undefined;
   /** What the project's start script was seen to do. */
   readonly observed?: ObservedStart | undefined;
   readonly host?: Host;

@@ -10,6 +10,7 @@ import { clientDraft, type ClientKind, knownClientOf } from './clients/choice.ts
 import { findGrpcApi, servesGrpc } from './clients/grpc-api.ts';
 import { composeNodes } from './compose/nodes.ts';
 import { imageNodes } from './image-nodes.ts';
+import { loadField, noClient } from './load-draft.ts';
 import { localNodes, skeletonNodes } from './local/nodes.ts';
 import { withLogs } from './log-mapping.ts';
 import type { Draft, DraftFile, NodesDraft } from './nodes-draft.ts';
@@ -26,19 +27,25 @@ export function writeCluster(
   source: ClusterSource | undefined,
   chosen: ClientKind | undefined,
   dspPackage: URL,
+  load?: string,
 ): { readonly written: readonly string[]; readonly rows: readonly InitRow[] } {
   const configPath = newConfigPath(folder, surveyed.isModule);
   const api = findGrpcApi(surveyed.tree);
   const ownKind = chosen ?? (servesGrpc(api, surveyed.tree) ? 'grpc' : 'http');
   const nodes = withLogs(nodesOf(source, surveyed, ownKind === 'grpc'), surveyed.tree);
   const kind = chosen ?? knownClientOf(nodes) ?? ownKind;
-  const client = clientDraft(kind, nodes, api);
+  const client = load === undefined || chosen ? clientDraft(kind, nodes, api) : noClient;
   const promises = promisesDraft(nodes, kind);
   const varied = variedDraft(nodes);
-  const text = configText(surveyed.name, nodes, {
-    ...client,
-    lines: [...client.lines, ...promises.lines, ...varied.lines],
-  });
+  const text = configText(
+    surveyed.name,
+    nodes,
+    {
+      ...client,
+      lines: [...client.lines, ...promises.lines, ...varied.lines],
+    },
+    loadField(load),
+  );
   const files = new Map<string, DraftFile>([[configPath, { content: text }]]);
   for (const [file, content] of [...(nodes.files ?? []), ...(client.files ?? [])]) {
     const path = join(folder, file);
@@ -95,7 +102,7 @@ function nodesOf(
   return needsImage ? imageNodes(surveyed) : skeletonNodes(surveyed);
 }
 
-function configText(name: string, nodes: NodesDraft, client: Draft): string {
+function configText(name: string, nodes: NodesDraft, client: Draft, load: string): string {
   const imports = ['defineConfig', 'defineSystem', ...nodes.imports, ...client.imports].toSorted();
   const runtime = nodes.usesDocker ? ", runtime: 'docker'" : '';
   // Redis knows its peers by the addresses from which they connect. Those of a `localCluster`
@@ -110,7 +117,7 @@ function configText(name: string, nodes: NodesDraft, client: Draft): string {
     ...[...nodes.lines, ...client.lines].map((line) => `  ${line}`),
     '});',
     '',
-    `export default defineConfig({ systems: { ${quotedSource(name)}: cluster }, system: ${quotedSource(name)}${runtime}${network} });`,
+    `export default defineConfig({ systems: { ${quotedSource(name)}: cluster }, system: ${quotedSource(name)}${runtime}${network}${load} });`,
     '',
   ].join('\n');
 }

@@ -16,7 +16,7 @@ export function draftKindOf(
   options: InitOptions,
 ): DraftKind | undefined {
   const { kind, product } = surveyed;
-  if ((source ?? options.client) !== undefined) return 'cluster';
+  if ((source ?? options.client ?? options.load) !== undefined) return 'cluster';
   if (options.kind === undefined && hasOnlyDriver(surveyed)) return 'example';
   if (kind === 'service') return 'roles';
   if (kind === 'cluster') return !product && isComposed(surveyed) ? 'roles' : 'cluster';

@@ -5,6 +5,7 @@ import type { ProjectKind } from './evidence.ts';
 const impliedKinds = [
   ['openapi', 'service'],
   ['client', 'cluster'],
+  ['load', 'cluster'],
   ['procfile', 'cluster'],
 ] as const;
 
