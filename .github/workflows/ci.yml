@@ -28,7 +28,7 @@ jobs:
     # The runner supplies only the kernel and Docker; .ci/in-container brings Debian and its servers.
     # A job's `container` would not do, because it gets the runner's Docker socket, and the tests
     # need a daemon that shares their files and network.
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: ${{ matrix.selection == 'quick' && 60 || 240 }}
     steps:
       - uses: actions/checkout@v7
@@ -64,7 +64,7 @@ jobs:
           retention-days: 14
   macos:
     # The README's two commands, with the machine's own Node and nothing else installed.
-    runs-on: macos-15
+    runs-on: macos-26
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v7
@@ -81,7 +81,7 @@ jobs:
   pack:
     # Separate from `release`, so that no dependency's code runs with a token that can write.
     if: startsWith(github.ref, 'refs/tags/v')
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v7
@@ -108,12 +108,12 @@ jobs:
   release:
     # dsp is released for Linux, so a failure on macOS does not hold a release back.
     needs: [ci, pack]
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 10
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: package
       # Safe to repeat: it completes a draft that a failed attempt left, and never replaces a
