@@ -1,44 +1,57 @@
-/** The commands of both tiers that `dsp init --ci` writes, on a store with a short sweep. */
+/** The commands of both tiers that `dsp init --ci` writes, on systems with a short sweep. */
+import { once } from 'node:events';
 import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { builtPackage } from '../support/built.ts';
 import {
   type HostJob,
   type HostRun,
+  pushNightlyBranch,
   runGithubJob,
   runGitlabJob,
   runId,
 } from '../support/ci-on-host.ts';
 import { freshFolder, launcher } from '../support/dsp.ts';
+import { hasNetworks } from '../support/networks.ts';
 
 const folder = freshFolder();
-const project = join(folder, 'project');
+const fixtures = join(import.meta.dirname, '../fixtures');
+let project: string;
 
 beforeAll(async () => {
-  const fixtures = join(import.meta.dirname, '../fixtures');
-  fs.cpSync(join(fixtures, 'ci-tiers'), project, { recursive: true });
-  fs.cpSync(join(fixtures, 'tryout/server.mjs'), join(project, 'server.mjs'));
-  for (const name of ['.git', 'node_modules/.bin'])
-    fs.mkdirSync(join(project, name), { recursive: true });
-  fs.symlinkSync(builtPackage, join(project, 'node_modules/dsp-harness'));
-  fs.symlinkSync(launcher, join(project, 'node_modules/.bin/dsp'));
-  for (const service of ['github', 'gitlab'])
-    await execa(process.execPath, [launcher, 'init', '--ci', service], { cwd: project });
-  shortenNight();
+  project = await projectWith('ci-tiers/dsp.config.mjs');
 });
 
+/** A repository with the configuration, and with the jobs for both services. */
+async function projectWith(config: string): Promise<string> {
+  const cwd = fs.mkdtempSync(join(folder, 'project-'));
+  fs.cpSync(join(fixtures, config), join(cwd, 'dsp.config.mjs'));
+  for (const program of ['tryout/server.mjs', 'ci-kinds/api.mjs', 'ci-kinds/write.mjs'])
+    fs.cpSync(join(fixtures, program), join(cwd, program.split('/')[1]!));
+  fs.mkdirSync(join(cwd, 'node_modules/.bin'), { recursive: true });
+  fs.symlinkSync(builtPackage, join(cwd, 'node_modules/dsp-harness'));
+  fs.symlinkSync(launcher, join(cwd, 'node_modules/.bin/dsp'));
+  const inProject = execa({ cwd });
+  await inProject`git init --initial-branch=main`;
+  await inProject`git config user.name dsp`;
+  await inProject`git config user.email dsp@example.com`;
+  for (const service of ['github', 'gitlab'])
+    await inProject`${process.execPath} ${launcher} init --ci ${service}`;
+  shortenNight(cwd);
+  await inProject`git add --all --force`;
+  await inProject`git commit --message=jobs`;
+  await pushNightlyBranch(cwd);
+  return cwd;
+}
+
 /** A search uses its whole budget, which is an hour for each shard. */
-function shortenNight(): void {
-  const hour = '--budget-seconds 3600';
-  const jobs = fs
-    .globSync(['.github/workflows/*.yml', '.gitlab*.yml', '.gitlab/**/*.yml'], { cwd: project })
-    .map((path) => join(project, path))
-    .filter((path) => fs.readFileSync(path, 'utf8').includes(hour));
-  expect(jobs).toHaveLength(services.length);
-  for (const path of jobs)
-    fs.writeFileSync(path, fs.readFileSync(path, 'utf8').replace(hour, '--budget-seconds 45'));
+function shortenNight(cwd: string): void {
+  for (const file of ['.github/workflows/dsp.nightly.yml', '.gitlab/dsp.nightly.yml']) {
+    const text = fs.readFileSync(join(cwd, file), 'utf8');
+    fs.writeFileSync(join(cwd, file), text.replace('--budget-seconds 3600', '--budget-seconds 45'));
+  }
 }
 
 afterAll(() => fs.rmSync(folder, { recursive: true, force: true }));
@@ -60,6 +73,7 @@ const services = [
     service: 'GitHub',
     seed: runId,
     quick: onGithub('dsp.yml', 'dsp'),
+    whole: onGithub('dsp.nightly.yml', 'nightly'),
     shard: onGithub('dsp.nightly.yml', 'shard'),
     merge: onGithub('dsp.nightly.yml', 'merge'),
   },
@@ -67,6 +81,7 @@ const services = [
     service: 'GitLab',
     seed: `${runId}000`,
     quick: onGitlab('dsp'),
+    whole: onGitlab('dsp-nightly'),
     shard: onGitlab('dsp-nightly'),
     merge: onGitlab('dsp-merge'),
   },
@@ -118,5 +133,64 @@ describe.each(services)('on $service', { timeout: 600_000 }, ({ seed, quick, sha
     const partial = await merge({ downloads: downloads.slice(0, -1) });
     expect(partial.output).toContain('shard 4 of 4 is missing');
     expect(partial.exitCode).toBe(2);
+  });
+});
+
+/** The server of the running cluster. No other test uses its address. */
+async function startServer(): Promise<Readonly<Record<string, string>>> {
+  const flags = ['--host=127.0.14.6', '--peers=', '--data='];
+  const server = execa(process.execPath, [join(fixtures, 'tryout/server.mjs'), ...flags], {
+    reject: false,
+    killSignal: 'SIGKILL',
+  });
+  onTestFinished(async () => {
+    server.kill();
+    await server;
+  });
+  await once(server.stdout, 'data');
+  return { SERVER_PID: String(server.pid) };
+}
+
+const kinds = [
+  { kind: 'a client', config: 'ci-tiers/dsp.config.mjs', runs: ['sweep'] },
+  { kind: 'a command', config: 'ci-kinds/command.mjs', runs: ['sweep'] },
+  { kind: 'a service', config: 'ci-kinds/service.mjs', runs: ['explore', 'sweep'] },
+  { kind: 'a running cluster', config: 'ci-kinds/running.mjs', runs: ['sweep'], isRunning: true },
+];
+
+/** The kinds of run, such as `sweep`, that have a valid verdict in any of the uploads. */
+async function validRuns(jobs: readonly HostRun[]): Promise<string[]> {
+  const kindsOfRun = new Set<string>();
+  for (const job of jobs) {
+    expect(job.exitCode, job.output).toBe(0);
+    for (const [path, file] of await uploaded('verdict.json', job))
+      if ((file as { verdict: string }).verdict === 'valid')
+        kindsOfRun.add(/-(\w+)\//.exec(path)![1]!);
+  }
+  return [...kindsOfRun].toSorted();
+}
+
+describe.runIf(hasNetworks).each(services)('the jobs for $service', (jobs) => {
+  describe.each(kinds)('with $kind', { timeout: 1_200_000 }, ({ config, runs, isRunning }) => {
+    const setUp = async (): Promise<Partial<HostJob>> => ({
+      project: await projectWith(config),
+      variables: isRunning ? await startServer() : {},
+    });
+
+    test('pass a pull request', async () => {
+      expect(await validRuns([await jobs.quick(await setUp())])).toEqual(runs);
+    });
+
+    test('pass a night', async () => {
+      const job = await setUp();
+      const night: HostRun[] = [];
+      if (isRunning) {
+        night.push(await jobs.whole(job));
+      } else {
+        for (const shard of [1, 2, 3, 4]) night.push(await jobs.shard({ ...job, shard }));
+        night.push(await jobs.merge({ ...job, downloads: night.map(({ archive }) => archive) }));
+      }
+      expect(await validRuns(night)).toEqual(runs);
+    });
   });
 });

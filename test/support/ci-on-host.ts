@@ -4,6 +4,7 @@
  */
 import * as fs from 'node:fs';
 import { basename, join } from 'node:path';
+import { parseEnv } from 'node:util';
 import { execa } from 'execa';
 import { parse } from 'yaml';
 
@@ -52,7 +53,7 @@ export async function runGithubJob(file: string, job: HostJob): Promise<HostRun>
     .replaceAll('${{ matrix.shard }}', String(job.shard))
     .replaceAll('${{ strategy.job-total }}', '4')
     .replaceAll('${{ runner.temp }}', temporary)
-    .replaceAll('sudo --preserve-env ', '');
+    .replaceAll(/sudo --preserve-env="[^"]*" /g, '');
   const { env, jobs } = parse(text) as GithubWorkflow;
   const own = { RUNNER_TEMP: temporary, GITHUB_STEP_SUMMARY: join(temporary, 'summary') };
   const { steps } = jobs[job.name]!;
@@ -93,13 +94,33 @@ export function gitlabJobIn(yaml: string, name: string): GitlabJob {
   return { ...jobs[job.extends], ...job };
 }
 
+/** The project must be a git repository. Its own script gives it the branch for the night. */
+export async function pushNightlyBranch(project: string): Promise<void> {
+  await execa('sh', ['.gitlab/dsp.nightly.sh', '.'], { cwd: project });
+}
+
+/** A runner has only the pipeline's own ref. The job that the others need chooses the commit. */
+async function checkOutNight(project: string, yaml: string): Promise<[string, Variables]> {
+  const cwd = fs.mkdtempSync(`${project}-job-`);
+  const clone = ['clone', '--depth=1', '--branch=dsp-nightly', `file://${project}`, cwd];
+  await execa('git', clone);
+  const ofBranch = { NIGHTLY_REF: 'main', NIGHTLY_SEED: '' };
+  await shell(gitlabJobIn(yaml, 'dsp-commit').script, cwd, ofBranch);
+  const dotenv = parseEnv(fs.readFileSync(join(cwd, 'dsp-commit.env'), 'utf8')) as Variables;
+  return [cwd, { ...ofBranch, ...dotenv }];
+}
+
 export async function runGitlabJob(job: HostJob): Promise<HostRun> {
-  const cwd = checkOut(job.project);
-  const keys = gitlabJobIn(fs.readFileSync(join(cwd, '.gitlab-ci.yml'), 'utf8'), job.name);
+  const isGate = job.name === 'dsp';
+  const file = isGate ? '.gitlab-ci.yml' : '.gitlab/dsp.nightly.yml';
+  const yaml = fs.readFileSync(join(job.project, file), 'utf8');
+  const [cwd, ofNight] = isGate ? [checkOut(job.project)] : await checkOutNight(job.project, yaml);
+  const keys = gitlabJobIn(yaml, job.name);
   for (const archive of job.downloads ?? []) fs.cpSync(archive, join(cwd, basename(archive)));
   const jobId = basename(cwd);
   const env = {
     ...job.variables,
+    ...ofNight,
     CI_PIPELINE_ID: runId,
     CI_JOB_ID: jobId,
     ...(job.shard && { CI_NODE_INDEX: String(job.shard), CI_NODE_TOTAL: '4' }),

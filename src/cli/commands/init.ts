@@ -21,7 +21,7 @@ export class Init extends DspCommand {
   static override usage = 'init [FOLDER] [FLAGS] [-- SCRIPT]';
   static override description =
     'Looks at package.json, .env, Dockerfile, Compose file and Procfile for name, command, image, ports and environment, at the tests for traffic to record, and at the OpenAPI file for the actions of a service. ' +
-    'Runs nothing but a SCRIPT that starts a cluster: that runs once in a sandbox, and its servers become the nodes. ' +
+    'Starts nothing but a SCRIPT that starts a cluster: that runs once in a sandbox, and its servers become the nodes. ' +
     'Never overwrites a file. If it is unclear whether the project is a service or a cluster, it asks on a terminal, and otherwise needs --kind. It also asks which service clients use. What it cannot find is marked FILL IN. A cluster gets a stock client, as for etcd, ' +
     'Redis or Kafka, or else a short one to finish, and guesses are marked GUESS. Beside a package.json without "type": "module" the file is called dsp.config.mts.';
   static override examples = [
@@ -29,6 +29,7 @@ export class Init extends DspCommand {
     'dsp init ../my-kv',
     'dsp init -- ./dev-cluster.sh',
     'dsp init --kind cluster',
+    'dsp init --load ./stress.sh --ci github',
     'dsp init --compose deploy/cluster.yml',
     'dsp init --server mongodb',
   ];
@@ -66,9 +67,15 @@ export class Init extends DspCommand {
       helpValue: 'grpc',
       exclusive: ['server', 'openapi'],
     }),
+    load: Flags.string({
+      summary: 'draft a cluster whose load is this command line, in place of a client',
+      helpValue: './stress.sh',
+      exclusive: ['server', 'openapi'],
+    }),
     ci: Flags.option({
       options: ['github', 'gitlab'] as const,
-      summary: 'also write CI jobs that run dsp for each pull request and every night',
+      summary:
+        'also load the configuration, and write CI jobs for each pull request and every night',
       helpValue: 'github',
     })(),
   };
@@ -77,9 +84,9 @@ export class Init extends DspCommand {
     const [argv, script] = splitAtCommand(this.argv, 'a script', './dev-cluster.sh');
     const { args, flags } = await this.parse(Init, argv);
     const { reservedSystemNames } = await import('../../run/plan/definitions.ts');
-    const { hasConfig, init, initWithCi } = await import('../init/init.ts');
+    const { hasConfig, init } = await import('../init/init.ts');
     const { folder = '.' } = args;
-    const { kind, server, openapi, client } = flags;
+    const { kind, server, openapi, client, load } = flags;
     const compose = pathInProject(folder, '--compose', flags.compose);
     const procfile = pathInProject(folder, '--procfile', flags.procfile);
     const { observeForInit } = await import('../observe-script.ts');
@@ -89,17 +96,21 @@ export class Init extends DspCommand {
     const { addEnvironment } = await import('../../redaction/current.ts');
     // All output hides the secrets that the redactor knows.
     addEnvironment([resolve(folder)]);
-    const given = { kind, openapi, compose, procfile, client, observed };
+    const given = { kind, openapi, compose, procfile, client, load, observed };
     const mayAsk = !observed && isatty(0) && isatty(2) && !process.env['CI'];
     const options =
       mayAsk && server === undefined && !hasConfig(folder)
         ? await askOnTerminal(folder, reservedSystemNames, given)
         : given;
     const initArguments = [folder, server, reservedSystemNames, packageFolder, options] as const;
-    const { written, rows } =
-      flags.ci === undefined ? init(...initArguments) : initWithCi(flags.ci, ...initArguments);
-    for (const path of written) print(`wrote ${path}`);
-    print(textTableLines(rows, '  '));
+    const results =
+      flags.ci === undefined
+        ? [init(...initArguments)]
+        : (await import('../init-with-ci.ts')).initWithCi(flags.ci, ...initArguments);
+    for await (const { written, rows } of results) {
+      for (const path of written) print(`wrote ${path}`);
+      print(textTableLines(rows, '  '));
+    }
     return exitStatus.valid;
   }
 }

@@ -70,12 +70,12 @@ const mergeJob = (job: Job): string => `
   merge:
     needs: shard
     if: always()
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 15
     steps:
       - uses: actions/checkout@v7
 ${indented(6, installSteps(job))}
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           pattern: dsp-shard-*
           path: \${{ runner.temp }}/shards
@@ -86,7 +86,7 @@ ${indented(6, [
   ...uploadSteps(job, 'dsp'),
 ])}`;
 
-const testingKeys = (job: Job, tier: Tier, artifact: string): string => `    runs-on: ubuntu-24.04
+const testingKeys = (job: Job, tier: Tier, artifact: string): string => `    runs-on: ubuntu-26.04
     timeout-minutes: ${timeoutMinutes(job, tier)}
     steps:
       - uses: actions/checkout@v7
@@ -153,11 +153,14 @@ const serverSteps = (servers: readonly string[]): readonly string[] => [
   ...(servers.some((name) => /mysql|mariadb/.test(name)) ? appArmorStep : []),
 ];
 
+/** Ubuntu's sudo-rs ignores `--preserve-env` without a list of names. */
+const sudo = 'sudo --preserve-env="$(compgen -e | paste -sd,)"';
+
 /**
- * Runs a command as root in the job's environment. Even with `--preserve-env`, sudo replaces PATH
- * and drops the search paths of libraries, which actions such as setup-python set.
+ * Runs a command as root in the job's environment. Even so, sudo replaces PATH and drops the search
+ * paths of libraries, which actions such as setup-python set.
  */
-const asRoot = `sudo --preserve-env env ${['PATH', 'LD_LIBRARY_PATH', 'PYTHONPATH']
+const asRoot = `${sudo} env ${['PATH', 'LD_LIBRARY_PATH', 'PYTHONPATH']
   .map((name) => `"${name}=$${name}"`)
   .join(' ')}`;
 
@@ -189,7 +192,7 @@ function nightsStep(job: Job, tier: Tier, action: 'restore' | 'save'): readonly 
     ...(action === 'restore'
       ? ['# The search begins with what earlier nights have not tried.']
       : []),
-    `- uses: actions/cache/${action}@v5`,
+    `- uses: actions/cache/${action}@v6`,
     ...(action === 'save' ? ['  if: always()'] : []),
     '  with:',
     `    path: ${yamlPattern(job.folder, nightsFolder)}`,

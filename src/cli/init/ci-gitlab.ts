@@ -1,8 +1,13 @@
-/** Generates the jobs of both tiers for GitLab CI. They extend one hidden job. */
+/**
+ * Generates the two files for GitLab CI. The gate joins the project's own pipeline. The nightly
+ * jobs run from a separate branch (`gitlab-branch.ts`), so their file shares nothing with it.
+ */
 import { relative } from 'node:path';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import type { ProjectNode } from './ci-node.ts';
-import type { GitlabProject, PipelineKind } from './gitlab-project.ts';
+import { refInput, refVariable, seedInput } from './gitlab-branch.ts';
+import type { PipelineKind } from './gitlab-pipeline.ts';
+import type { GitlabProject } from './gitlab-project.ts';
 import {
   aptInstall,
   commandLine,
@@ -24,19 +29,20 @@ import {
   yamlPattern,
 } from './workflow-text.ts';
 
-const isNightly = `$CI_PIPELINE_SOURCE == "schedule" || $${seedVariable}`;
-
 const quickConditions: Readonly<Record<PipelineKind, string>> = {
   'merge request': '$CI_PIPELINE_SOURCE == "merge_request_event"',
   branch: '$CI_COMMIT_BRANCH && $CI_COMMIT_BRANCH != $CI_DEFAULT_BRANCH',
 };
 
-export const gitlabPipeline = (job: Job, { kind, stage, deployments }: GitlabProject): string =>
+export const gatePipeline = (job: Job, { kind, stage }: GitlabProject): string =>
+  [hiddenJob(job, '.dsp', [], stage), quickJob(job, kind)].join('\n');
+
+export const nightlyPipeline = (job: Job, scriptFile: string): string =>
   [
-    hiddenJob(job, stage),
-    quickJob(job, kind),
-    ...(deployments.length > 0 ? [guardJob(job, deployments)] : []),
-    nightlyJob(job, deployments.length > 0),
+    `# Do not include this file in your pipeline. ${scriptFile} creates the branch that runs it.\n`,
+    commitJob(job),
+    hiddenJob(job, '.dsp-nightly', checkOutLines),
+    nightlyJob(job),
     ...(hasMerge(job) ? [mergeJob(job)] : []),
   ].join('\n');
 
@@ -44,7 +50,7 @@ export const gitlabPipeline = (job: Job, { kind, stage, deployments }: GitlabPro
 const archive = 'dsp-results-$CI_JOB_ID.tgz';
 
 /** `after_script` also runs after a failure, in a new shell in the root of the repository. */
-function hiddenJob(job: Job, stage: string | undefined): string {
+function hiddenJob(job: Job, name: string, firstLines: readonly string[], stage?: string): string {
   const { folder, packages, usesDocker, inContainer } = job;
   const servers = inContainer ? ['docker-cli', 'docker-buildx'] : job.servers;
   const serverStep =
@@ -53,10 +59,10 @@ function hiddenJob(job: Job, stage: string | undefined): string {
       : 'Build or install your server here.';
   const reports = resultFolders(job).map((each) => `- ${yamlPattern(folder, `${each}/junit.xml`)}`);
   return `# ${runnerNeeds(job)}
-${jobName(folder, '.dsp')}:
+${jobName(folder, name)}:
   image: ${nodeImage(job.node)}
 ${stage === undefined ? '' : `  stage: ${scalar(stage)}\n`}${usesDocker || inContainer ? dockerService : ''}  before_script:
-${script([...aptInstall(servers, ''), ...installLines(job)])}    # ${serverStep}
+${script([...firstLines, ...aptInstall(servers, ''), ...installLines(job)])}    # ${serverStep}
 ${script(changeFolder(packages.folder, folder))}  after_script:
     # ${whyExcluded}
 ${script([...changeFolder('', folder), packCommand(archive)])}  artifacts:
@@ -77,53 +83,61 @@ function runnerNeeds({ usesDocker, inContainer }: Job): string {
     : 'A runner that is not privileged limits what can be tested; npx dsp doctor says how.';
 }
 
-/** A failure in the first stage skips the later ones. Only the project's file can change a rule. */
-const guardJob = (
-  { folder, node }: Job,
-  deployments: readonly string[],
-): string => `# A schedule starts all jobs whose rules allow it. This one fails first, so that nothing is deployed.
-# Remove it once each job that it names has this first rule, or else "except: [schedules]":
-#   - if: ${isNightly}
-#     when: never
-${jobName(folder, 'dsp-guard')}:
-  stage: .pre
-  image: ${nodeImage(node)}
-  inherit:
-    default: false
-  rules:
-    - if: ${isNightly}
-  script:
-${script([`echo ${quoted(guardMessage(deployments))}`, 'exit 1'])}`;
-
-const guardMessage = (deployments: readonly string[]): string =>
-  `A night of dsp would also start: ${deployments.join(', ')}. The comment above this job says what to do.`;
-
 const quickJob = (job: Job, kind: PipelineKind): string => `${jobName(job.folder)}:
   extends: ${jobName(job.folder, '.dsp')}
   rules:
-    - if: ${isNightly}
+    - if: $CI_PIPELINE_SOURCE == "schedule"
       when: never
+    # If your merge requests get ${otherKind[kind]} pipelines: ${quickConditions[otherKind[kind]]}
     - if: ${quickConditions[kind]}
   timeout: ${timeoutMinutes(job, 'quick')}m
   script:
 ${script(dspLines(job, 'quick'))}`;
 
+const otherKind = { 'merge request': 'branch', branch: 'merge request' } as const;
+
+/** Only the nightly branch sets it, so a wildcard that includes the file adds no job elsewhere. */
+const isNightly = `$${refVariable}`;
+
+const commitFile = 'dsp-commit.env';
+
+const commitJob = ({
+  folder,
+  node,
+}: Job): string => `# All jobs of a night test the same commit, even if the branch moves on.
+${jobName(folder, 'dsp-commit')}:
+  image: ${nodeImage(node)}
+  rules:
+    - if: ${isNightly}
+  script:
+${script([
+  `git fetch --depth 1 -- origin "$${refVariable}"`,
+  `echo "NIGHTLY_COMMIT=$(git rev-parse 'FETCH_HEAD^{commit}')" >${commitFile}`,
+])}  artifacts:
+    reports:
+      dotenv: ${commitFile}
+`;
+
+/** dsp records `CI_COMMIT_SHA` as the tested build, and the project's steps may read it too. */
+const checkOutLines = [
+  'git fetch --depth 1 origin "$NIGHTLY_COMMIT"',
+  'git checkout --force --detach FETCH_HEAD',
+  'export CI_COMMIT_SHA="$NIGHTLY_COMMIT"',
+];
+
 /** A campaign counts up from the seed, and the ids of two nights may be close. */
 const seedLines = [
   `${seedVariable}=\${${seedVariable}:-\${CI_PIPELINE_ID}000}`,
-  `echo "To repeat this night, run a pipeline with the variable ${seedVariable}=$${seedVariable}"`,
+  `echo "To repeat this night, run a pipeline for $CI_COMMIT_REF_NAME with the inputs ${refInput}=$NIGHTLY_COMMIT and ${seedInput}=$${seedVariable}"`,
 ];
 
-/** Behind the guard, it must not wait for the earlier stages. */
-const nightlyJob = (
-  job: Job,
-  isGuarded: boolean,
-): string => `# Create a nightly pipeline schedule for this job.
-${jobName(job.folder, 'dsp-nightly')}:
-  extends: ${jobName(job.folder, '.dsp')}
+const nightlyJob = (job: Job): string => `${jobName(job.folder, 'dsp-nightly')}:
+  extends: ${jobName(job.folder, '.dsp-nightly')}
   rules:
     - if: ${isNightly}
-${isGuarded ? '  needs: []\n' : ''}${hasShards(job) ? `  parallel: ${shardCount}\n` : ''}  timeout: ${timeoutMinutes(job, 'nightly')}m
+  needs:
+    - ${jobName(job.folder, 'dsp-commit')}
+${hasShards(job) ? `  parallel: ${shardCount}\n` : ''}  timeout: ${timeoutMinutes(job, 'nightly')}m
 ${searches(job) ? nightsCache(job) : ''}  script:
 ${script([...seedLines, ...dspLines(job, 'nightly')])}`;
 
@@ -145,15 +159,16 @@ function mergeJob(job: Job): string {
   const { folder, packages, usesDocker, inContainer } = job;
   return `# Only this job judges the whole sweep. It fails if a shard is missing.
 ${jobName(folder, 'dsp-merge')}:
-  extends: ${jobName(folder, '.dsp')}
+  extends: ${jobName(folder, '.dsp-nightly')}
   rules:
     - if: ${isNightly}
       when: always
   needs:
+    - ${jobName(folder, 'dsp-commit')}
     - ${jobName(folder, 'dsp-nightly')}
 ${usesDocker || inContainer ? '  services: []\n' : ''}  timeout: 15m
   before_script:
-${script([...installLines(job), ...changeFolder(packages.folder, folder)])}  script:
+${script([...checkOutLines, ...installLines(job), ...changeFolder(packages.folder, folder)])}  script:
 ${script([unpackShards, `${packages.dsp} merge dsp-shards --out results`])}`;
 }
 
@@ -195,7 +210,7 @@ const script = (commands: readonly string[]): string =>
  * warn about the missing TLS.
  */
 const dockerService = `  services:
-    - name: docker:28-dind
+    - name: docker:29-dind
       alias: docker
       command: ['--tls=false']
   variables:

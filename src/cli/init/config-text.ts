@@ -1,4 +1,4 @@
-/** Reads a configuration's source code without executing it, so that a CI job can be derived. */
+/** Reads a configuration's source code, for the packages and programs that it names. */
 import { dirname, join } from 'node:path';
 import { configFileNames } from '../../config/load.ts';
 import { readProjectFile } from './project-files.ts';

@@ -26,8 +26,6 @@ import type { InitRow } from './row.ts';
 import { type InitOptions, type ProjectSurvey, surveyProject } from './survey.ts';
 import { newConfigPath, secretMark, writeConfig } from './write-config.ts';
 import { exampleNamed, writeExample } from './write-example.ts';
-import type { CiService } from './workflow-text.ts';
-import { newWorkflow, writeWorkflow } from './write-workflow.ts';
 
 export interface InitResult {
   /** Paths of the new files. */
@@ -81,7 +79,14 @@ function draft(
       return { written: writeConfig(folder, surveyed), rows: [...rows, ...alternatives] };
     }
     case 'cluster': {
-      const { written, rows } = writeCluster(folder, surveyed, source, client, dspPackage);
+      const { written, rows } = writeCluster(
+        folder,
+        surveyed,
+        source,
+        client,
+        dspPackage,
+        options.load,
+      );
       const hasServer = (source ?? surveyed.kind) !== undefined;
       return { written, rows: [...rows, ...alternatives, ...(hasServer ? [] : [stockServerRow])] };
     }
@@ -113,25 +118,3 @@ function copyExample(
 
 export const hasConfig = (folder: string): boolean =>
   configFileNames.some((name) => existsSync(join(folder, name)));
-
-/** Writes a CI job, and a configuration if the folder has none. */
-export function initWithCi(
-  service: CiService,
-  ...initArguments: Parameters<typeof init>
-): InitResult {
-  const [folder, server, , , options] = initArguments;
-  const workflow = newWorkflow(folder, service);
-  const { written, rows } =
-    hasConfig(folder) &&
-    (server ??
-      options?.kind ??
-      options?.openapi ??
-      options?.compose ??
-      options?.procfile ??
-      options?.observed ??
-      options?.client) === undefined
-      ? { written: [], rows: [] }
-      : init(...initArguments);
-  const steps = writeWorkflow(workflow);
-  return { written: [...written, ...workflow.paths], rows: [...rows, ...steps] };
-}

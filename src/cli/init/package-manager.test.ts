@@ -17,6 +17,7 @@ function found(files: Files, tested = ''): Installation {
 
 const pinned = (packageManager: string): Files => ({ 'package.json': { packageManager } });
 const berryLock = { 'yarn.lock': '__metadata:\n  version: 8\n' };
+const berry = 'npm install --global @yarnpkg/cli-dist@';
 
 test.each<[Files, string]>([
   [{ 'package.json': '{ broken' }, 'npm install'],
@@ -36,11 +37,14 @@ test.each<[Files, string]>([
     { 'bun.lockb': '', 'yarn.lock': '' },
     'npm install --global bun@latest; bun install --frozen-lockfile',
   ],
-  [{ 'yarn.lock': '# yarn lockfile v1' }, 'corepack enable; yarn install --frozen-lockfile'],
-  [pinned('yarn@1.22.22'), 'corepack enable; yarn install'],
-  [pinned('yarn@4.9.0'), 'corepack enable; yarn install --no-immutable'],
-  [{ ...pinned('yarn@4.9.0'), ...berryLock }, 'corepack enable; yarn install --immutable'],
-  [berryLock, 'corepack enable; corepack install --global yarn@4; yarn install --immutable'],
+  [
+    { 'yarn.lock': '# yarn lockfile v1' },
+    'npm install --global yarn@1 --force; yarn install --frozen-lockfile',
+  ],
+  [pinned('yarn@1.22.22'), 'npm install --global yarn@1.22.22 --force; yarn install'],
+  [pinned('yarn@4.9.0'), `${berry}4.9.0 --force; yarn install --no-immutable`],
+  [{ ...pinned('yarn@4.9.0'), ...berryLock }, `${berry}4.9.0 --force; yarn install --immutable`],
+  [berryLock, `${berry}4 --force; yarn install --immutable`],
 ])('%j is installed by: %s', (files, commands) => {
   const { setUp, install } = found(files);
   expect([...setUp, install].join('; ')).toBe(commands);

@@ -159,14 +159,17 @@ const commands: Readonly<Record<Manager, (project: Project) => Commands>> = {
     dsp: 'bunx --no-install dsp',
   }),
   yarn({ version, lock, isDspAbove, isInsideMember, nodeLinker }) {
-    const setUp = ['corepack enable'];
     // Yarn 1 is "classic". The lock files of later versions have a `__metadata` entry.
     const isClassic = version ? /^\D*1\b/.test(version) : !/^__metadata:/m.test(lock ?? '');
     // Classic `yarn run` would change from the tested folder to the package's folder.
     if (isClassic)
-      return { setUp, install: `yarn install${frozen(lock)}`, dsp: npx(isInsideMember) };
+      return {
+        setUp: [yarnFromNpm('yarn', version ?? '1')],
+        install: `yarn install${frozen(lock)}`,
+        dsp: npx(isInsideMember),
+      };
     return {
-      setUp: version ? setUp : [...setUp, 'corepack install --global yarn@4'],
+      setUp: [yarnFromNpm('@yarnpkg/cli-dist', version ?? '4')],
       install: `yarn install --${lock === undefined ? 'no-' : ''}immutable`,
       dsp: `yarn run ${isDspAbove ? '--top-level ' : ''}dsp`,
       isPlugAndPlay: (nodeLinker ?? 'pnp') === 'pnp',
@@ -179,6 +182,9 @@ const frozen = (lock: string | undefined): string =>
 
 const fromNpm = (name: string, version: string): string =>
   `npm install --global ${quoted(`${name}@${version}`)}`;
+
+/** Node 26 has no Corepack. Older images and GitHub's runners have a `yarn`, which this replaces. */
+const yarnFromNpm = (name: string, version: string): string => `${fromNpm(name, version)} --force`;
 
 /**
  * The pnpm version for a lock file's format: pnpm 7 for format 5, 8 for format 6, and otherwise 10.

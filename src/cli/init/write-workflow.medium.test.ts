@@ -1,10 +1,11 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { parse } from 'yaml';
+import { parse, parseAllDocuments } from 'yaml';
+import { initWithCi } from '../init-with-ci.ts';
 import { folderWith, fullHost } from './folder.fixture.ts';
-import { initWithCi } from './init.ts';
+import type { InitOptions } from './survey.ts';
 import type { CiService } from './workflow-text.ts';
 
 function project(files: Readonly<Record<string, string>>) {
@@ -14,18 +15,39 @@ function project(files: Readonly<Record<string, string>>) {
   return {
     folder,
     read: (file: string): unknown => parse(readFileSync(join(folder, file), 'utf8')),
-    init: (service: CiService, below = ''): string[] =>
-      initWithCi(service, join(folder, below), undefined, [], dsp, { host: fullHost }).written.map(
-        (path) => relative(realpathSync(folder), realpathSync(path)),
-      ),
+    async init(service: CiService, below = '', given: InitOptions = {}): Promise<string[]> {
+      const options = { host: fullHost, ...given };
+      const results = initWithCi(service, join(folder, below), undefined, [], dsp, options);
+      return (await Array.fromAsync(results))
+        .flatMap(({ written }) => written)
+        .map((path) => relative(realpathSync(folder), realpathSync(path)));
+    },
   };
 }
+
+/** The source of a configuration with these fields of its system, and these settings. */
+const configOf = (system: string, settings = ''): string => `
+  import { mysql, postgres, redis } from 'dsp-harness';
+  const server = { command: ['./server'], ports: { client: 80 } };
+  const client = { offers: ['get', 'put'], connect: () => ({}) };
+  const pay = () => {};
+  const actions = { workloads: { pay: { actions: { pay } } }, workload: 'pay' };
+  export default { systems: { own: { ${system} } }, system: 'own', ${settings} };`;
+
+const clientless = '...server';
+const cluster = '...server, ...client';
+const running =
+  "roles: { a: { addresses: { n1: '127.0.0.9' }, ports: { client: 80 } } }, ...client";
+const shop = 'roles: { db: postgres(), api: server }';
+const clusterConfig = configOf(cluster);
+const shopConfig = configOf(shop, "...actions, nemesis: ['sweep']");
 
 /** The commands of a cluster for GitLab, as if they ran directly. */
 const withoutContainer = (text: string): string =>
   text.replaceAll(/container --base \S+ --install \S+ /g, '');
 
 const nightlyFile = '.github/workflows/dsp.nightly.yml';
+const gitlabNight = ['.gitlab/dsp.nightly.yml', '.gitlab/dsp.nightly.sh'];
 
 const apt: unknown[] = [
   expect.stringMatching(/apt-get update$/),
@@ -34,9 +56,13 @@ const apt: unknown[] = [
 
 const dockerClient: unknown[] = [apt[0], expect.stringMatching(/--yes docker-cli docker-buildx$/)];
 
-test('a new project gets a configuration, and a workflow that uploads failed runs too', () => {
+test('a new project gets a configuration, and a workflow that uploads failed runs too', async () => {
   const { init, read } = project({});
-  expect(init('github')).toEqual(['dsp.config.mts', '.github/workflows/dsp.yml', nightlyFile]);
+  expect(await init('github')).toEqual([
+    'dsp.config.mts',
+    '.github/workflows/dsp.yml',
+    nightlyFile,
+  ]);
   const install = { run: 'npm install --prefix . --no-save ./dsp-harness-*.tgz' };
   const upload = expect.objectContaining({ if: 'always()', uses: 'actions/upload-artifact@v7' });
   expect(read('.github/workflows/dsp.yml')).toMatchObject({
@@ -44,10 +70,14 @@ test('a new project gets a configuration, and a workflow that uploads failed run
   });
 });
 
-test('an existing configuration and pipeline are kept', () => {
-  const files = { 'dsp.config.ts': '', '.gitlab-ci.yml': 'ours: 1', 'package-lock.json': '{}' };
+test('an existing configuration and pipeline are kept', async () => {
+  const files = {
+    'dsp.config.ts': clusterConfig,
+    '.gitlab-ci.yml': 'ours: 1',
+    'package-lock.json': '{}',
+  };
   const { init, read } = project(files);
-  expect(init('gitlab')).toEqual(['.gitlab/dsp.yml']);
+  expect(await init('gitlab')).toEqual(['.gitlab/dsp.yml', ...gitlabNight]);
   expect(read('.gitlab-ci.yml')).toEqual({ ours: 1 });
   expect(read('.gitlab/dsp.yml')).toMatchObject({
     '.dsp': { before_script: [...dockerClient, 'npm ci'], artifacts: { when: 'always' } },
@@ -55,99 +85,201 @@ test('an existing configuration and pipeline are kept', () => {
   });
 });
 
-test('beside a deployment, the jobs have a stage that exists, and a guard fails a schedule', () => {
+test('beside a pipeline without the stage test, the gate has one that exists', async () => {
   const pipeline = 'stages: [build, verify, deploy]\nship: { stage: deploy, script: ship }';
-  const { init, read } = project({ 'dsp.config.ts': '', '.gitlab-ci.yml': pipeline });
-  const jobs = read(init('gitlab')[0]!) as GitlabJobs;
-  expect(jobs).toMatchObject({
-    '.dsp': { stage: 'verify' },
-    'dsp-guard': { stage: '.pre', rules: jobs['dsp-nightly']!.rules },
-    'dsp-nightly': { needs: [] },
-  });
-  const guard = spawnSync('/bin/sh', ['-ec', jobs['dsp-guard']!.script.join('\n')]);
-  expect([guard.status, String(guard.stdout)]).toEqual([1, expect.stringContaining('ship')]);
+  const { init, read } = project({ 'dsp.config.ts': clusterConfig, '.gitlab-ci.yml': pipeline });
+  const jobs = read((await init('gitlab'))[0]!) as GitlabJobs;
+  expect(jobs).toEqual({ '.dsp': expect.objectContaining({ stage: 'verify' }), dsp: jobs['dsp'] });
 });
 
-test('the job of a service leaves nemeses and time limit to its configuration', () => {
+const gitIn =
+  (cwd: string) =>
+  (...words: string[]): string =>
+    execFileSync('git', words, { cwd, encoding: 'utf8', stdio: 'pipe' }).trim();
+
+function commitAll(folder: string): void {
+  const git = gitIn(folder);
+  git('init', '--initial-branch=main');
+  git('config', 'user.name', 'dsp');
+  git('config', 'user.email', 'dsp@example.com');
+  git('add', '--all');
+  git('commit', '--message=all');
+}
+
+test.each(['.gitlab-ci.yml', 'ci/our pipeline.yml'])(
+  "the branch for the schedule has only %s, which includes only dsp's jobs",
+  async (file) => {
+    const pipeline = 'ship: { script: ship, needs: [] }';
+    const { init, read, folder } = project({
+      'dsp.config.ts': clusterConfig,
+      '.gitlab-ci.yml': pipeline,
+    });
+    const [, nightly, script] = await init('gitlab');
+    commitAll(folder);
+    const git = gitIn(folder);
+    execFileSync('sh', [script!, '.', file], { cwd: folder, stdio: 'pipe' });
+    expect(git('status', '--short')).toBe('');
+    expect(git('ls-tree', '-r', '--name-only', 'dsp-nightly')).toBe(file);
+    expect(git('log', '--format=%s', 'dsp-nightly')).toMatch(/^.* \[skip ci]$/);
+    const [header, body] = parseAllDocuments(git('show', `dsp-nightly:${file}`)).map(
+      (each): unknown => each.toJS(),
+    );
+    expect(header).toHaveProperty('spec.inputs.dsp-ref', { description: expect.any(String) });
+    expect(body).toEqual({
+      include: [{ project: '$CI_PROJECT_PATH', ref: '$[[ inputs.dsp-ref ]]', file: `/${nightly}` }],
+      variables: { NIGHTLY_REF: '$[[ inputs.dsp-ref ]]', NIGHTLY_SEED: '$[[ inputs.dsp-seed ]]' },
+    });
+    const jobs = ['dsp-commit', '.dsp-nightly', 'dsp-nightly', 'dsp-merge'];
+    expect(Object.keys(read(nightly!) as object)).toEqual(jobs);
+  },
+);
+
+test.each(['.gitlab/dsp.yml', '.gitlab-ci.yml'])(
+  'a nightly job in %s is not replaced until its removal is committed',
+  async (file) => {
+    const { init, folder } = project({
+      'dsp.config.ts': clusterConfig,
+      '.gitlab-ci.yml': 'ship: { script: ship }',
+      [file]: 'dsp-nightly:\n  script: dsp',
+    });
+    commitAll(folder);
+    rmSync(join(folder, file));
+    await expect(init('gitlab')).rejects.toThrow('whose schedule would start your own jobs');
+    commitAll(folder);
+    const written = await init('gitlab');
+    commitAll(folder);
+    for (const each of written) rmSync(join(folder, each));
+    expect(await init('gitlab')).toEqual(written);
+  },
+);
+
+test('a system needs a client or a command before it gets jobs', async () => {
+  const { init, folder } = project({ 'dsp.config.ts': configOf(clientless) });
+  await expect(init('github')).rejects.toMatchObject({ hint: expect.stringContaining('load: [') });
+  expect(readdirSync(folder)).toEqual(['dsp.config.ts']);
+});
+
+test('a configuration that does not load gets no jobs', async () => {
+  const { init, folder } = project({ 'dsp.config.ts': "import 'no-such-package';" });
+  await expect(init('github')).rejects.toThrow('no-such-package');
+  expect(readdirSync(folder)).toEqual(['dsp.config.ts']);
+});
+
+test.each(['http', 'program', 'etcd'])('a draft with the client %s gets jobs', async (client) => {
+  const { init } = project({});
+  expect(await init('gitlab', '', { client })).toEqual(expect.arrayContaining(gitlabNight));
+});
+
+test('a draft with a load has no client, and its night no search', async () => {
+  const { init, read, folder } = project({});
+  const [config] = await init('github', '', { load: `./stress "it's" $HOME` });
+  const text = readFileSync(join(folder, config!), 'utf8');
+  expect(text).toContain(String.raw`load: ['./stress', 'it\'s', '$HOME']`);
+  expect(text).not.toContain('connect');
+  expect(JSON.stringify(read(nightlyFile))).toContain('dsp sweep --seed');
+});
+
+test('the job of a service leaves nemeses and time limit to its configuration', async () => {
   for (const files of [{}, { 'server.js': '' }]) {
     const { init, read } = project(files);
-    init('gitlab');
+    await init('gitlab');
     const job = withoutContainer(JSON.stringify(read('.gitlab-ci.yml')));
     expect(/dsp sweep|--nemesis|--time-limit/.test(job)).toBe(!('server.js' in files));
   }
 });
 
-test.each<[CiService, string, string | undefined]>([
-  ['github', 'db: postgres(), cache: redis() // or mysql()', 'postgresql redis-server'],
-  ['github', "db: mysql({ image: 'mariadb:11' })", 'mariadb-server'],
-  ['github', "compose: 'db.yaml'", 'mysql-server redis-server'],
-  ['gitlab', "compose: { files: ['db.yaml'], exclude: ['cache'] }, command: []", 'mariadb-server'],
-  ['github', "compose: 'db.yaml', runtime: 'docker'", undefined],
-])('the job for %s of %s installs %s', (service, config, servers) => {
+test.each<[CiService, string, string, string | undefined]>([
+  ['github', 'roles: { db: postgres(), cache: redis() }', '', 'postgresql redis-server'],
+  ['github', "roles: { db: mysql({ image: 'mariadb:11' }) }", '', 'mariadb-server'],
+  ['github', "...server, command: () => ['redis-server']", '', 'redis-server'],
+  ['github', "compose: 'db.yaml'", '', 'mysql-server redis-server'],
+  [
+    'gitlab',
+    "compose: { files: ['db.yaml'], exclude: ['cache'] }, roles: { server }",
+    '',
+    'mariadb-server',
+  ],
+  ['github', "compose: 'db.yaml'", "runtime: 'docker'", undefined],
+])('the job for %s of %s %s installs %s', async (service, system, settings, servers) => {
   const compose = 'services: { db: { image: "mysql:8.4" }, cache: { image: redis } }';
+  const config = configOf(`${system}, ...client`, settings);
   const { init, read } = project({ 'dsp.config.ts': config, 'db.yaml': compose });
-  const job = JSON.stringify(read(init(service)[0]!));
+  const job = JSON.stringify(read((await init(service))[0]!));
   expect(/nftables[ ,](.*?)(?="| sweep)/.exec(job)?.[1]).toBe(servers);
   const hasProfile = service === 'github' && /mysql|mariadb/.test(servers ?? '');
   expect(/apt-get install.*apparmor_parser -R/.test(job)).toBe(hasProfile);
 });
 
-const shop = 'db: postgres(), actions: { pay }, once: { pay }';
-const sweep = `${shop}, nemesis: ['sweep']`;
-const faults = 'sweep';
+const sweeping = "nemesis: ['sweep']";
 
 test.each([
-  [sweep, ['explore', 'test']],
-  ["nemesis: ['sweep']", ['test']],
-  ["nemesis: ['none']", [faults]],
-  ["nemesis: ['clock', 'power-loss']", ['test --time-limit 60', faults]],
-  ['{ nemesis, timeLimit: 300 }', ['test', `${faults} --time-limit 3000`]],
-  ["nemesis: ['kill'], addresses: ['10.0.0.1:80']", ['test --time-limit 60']],
-  [shop, ['explore', faults]],
-  [`${shop}, nemesis: ['kill']`, ['explore', 'test --time-limit 60']],
+  [shop, `...actions, ${sweeping}`, ['explore', 'test']],
+  [cluster, sweeping, ['test']],
+  [cluster, "nemesis: ['none']", ['sweep']],
+  [cluster, "nemesis: ['clock', 'power-loss']", ['test --time-limit 60', 'sweep']],
+  [cluster, "nemesis: ['kill'], ['time' + 'Limit']: 300", ['test', 'sweep --time-limit 3000']],
+  [running, "nemesis: ['kill']", ['test --time-limit 60']],
+  [clientless, "load: './stress'", ['sweep']],
+  [clientless, "load: './stress', nemesis: ['kill']", ['sweep']],
+  [cluster, "load: './stress', nemesis: ['kill']", ['test --time-limit 60', 'sweep']],
+  [shop, '...actions', ['explore', 'sweep']],
+  [shop, "...actions, nemesis: ['kill']", ['explore', 'test --time-limit 60']],
   [
-    `${sweep}, runtime: 'sim'`,
+    shop,
+    `...actions, ${sweeping}, runtime: 'sim'`,
     ['explore --runtime process', 'campaign --option sweep.depth=first --seeds 5'],
   ],
-  ["import { all } from './other.js'", ['explore', 'test']],
-  ['db: postgres() /* actions: {} */', [faults]],
-  ["actions: { pay }, nemesis: ['sweep']", ['test']],
-  [`${sweep}, outside: ['db.example.com:5432']`, ['test']],
-  [`${sweep}, addresses: ['10.0.0.1:80']`, ['test']],
-  ["db: postgres(), traffic: 'traffic.har'", ['explore']],
-  [`${sweep}, traffic: { command: 'npm test' }`, ['explore', 'test']],
-])('the job of %s runs %j', (config, commands) => {
+  [`${shop}, ...client`, '', ['sweep']],
+  ['roles: { server }', `...actions, ${sweeping}`, ['test']],
+  [`${shop}, outside: ['db.example.com:5432']`, `...actions, ${sweeping}`, ['test']],
+  [running, `...actions, ${sweeping}`, ['test']],
+  [shop, "traffic: 'traffic.har'", ['explore']],
+  [shop, `...actions, ${sweeping}, traffic: { command: 'npm test' }`, ['explore', 'test']],
+])('the job of %s with %s runs %j', async (system, settings, commands) => {
   for (const each of ['github', 'gitlab'] as const) {
-    const { init, read } = project({ 'dsp.config.ts': config, 'other.ts': sweep });
-    const file = read(init(each)[0]!) as { dsp?: object };
+    const { init, read } = project({ 'dsp.config.ts': configOf(system, settings) });
+    const file = read((await init(each))[0]!) as { dsp?: object };
     const command = /(?<=-- dsp )\w.*?(?= --depth| --retry| --out results)/g;
     expect(withoutContainer(JSON.stringify(file.dsp ?? file)).match(command)).toEqual(commands);
   }
 });
 
 test.each([
-  ["nemesis: ['sweep']", true],
-  ["nemesis: ['sweep'], addresses: ['10.0.0.1:80']", false],
-  ["nemesis: ['sweep'], outside: ['api.example.com:443']", false],
-  ["nemesis: ['sweep'], actions: { pay }", true],
-  ["nemesis: ['kill']", true],
-  ["nemesis: ['kill'], actions: { pay }", false],
-])('the night of %s merges shards: %s', (config, isSharded) => {
-  const { init, read } = project({ 'dsp.config.ts': config });
-  const { jobs } = read(init('github')[1]!) as { jobs: Record<string, object> };
+  [cluster, '', true],
+  [clientless, "load: './stress'", false],
+  [clientless, "option: { 'sweep.command': './stress' }", false],
+  [cluster, "option: { 'sweep.only': 'kill:all' }", false],
+  [cluster, 'repeat: 2', false],
+])('the night of %s with %s searches all workloads: %s', async (system, settings, searches) => {
+  const { init, read } = project({ 'dsp.config.ts': configOf(system, settings) });
+  const night = JSON.stringify(read((await init('github'))[1]!));
+  expect(night).toContain(`dsp sweep ${searches ? '--workload all --budget-seconds' : '--seed'}`);
+  expect(night.includes('actions/cache')).toBe(searches);
+});
+
+test.each([
+  [cluster, sweeping, true],
+  [running, sweeping, false],
+  [`${cluster}, outside: ['api.example.com:443']`, sweeping, false],
+  [shop, `...actions, ${sweeping}`, true],
+  [cluster, "nemesis: ['kill']", true],
+  [shop, "...actions, nemesis: ['kill']", false],
+])('the night of %s with %s merges shards: %s', async (system, settings, isSharded) => {
+  const { init, read } = project({ 'dsp.config.ts': configOf(system, settings) });
+  const { jobs } = read((await init('github'))[1]!) as { jobs: Record<string, object> };
   expect(Object.keys(jobs)).toEqual(isSharded ? ['shard', 'merge'] : ['nightly']);
   expect(/--shard.*"needs":"shard".*dsp merge/.test(JSON.stringify(jobs))).toBe(isSharded);
-  const pipeline = JSON.stringify(read(init('gitlab')[0]!));
-  expect(/"parallel":4.*--shard.*"needs":\["dsp-nightly"].*dsp merge/.test(pipeline)).toBe(
+  const pipeline = JSON.stringify(read((await init('gitlab'))[1]!));
+  expect(/"parallel":4.*--shard.*"dsp-commit","dsp-nightly"].*dsp merge/.test(pipeline)).toBe(
     isSharded,
   );
 });
 
-test('a new job with traffic does not run the example actions', () => {
+test('a new job with traffic does not run the example actions', async () => {
   const har = '{"log":{"entries":[{}]}}';
   const manifest = '{"dependencies":{"pg":"8"}}';
   const { init, read } = project({ 'server.js': '', 'package.json': manifest, 'traffic.har': har });
-  const job = JSON.stringify(read(init('github')[1]!));
+  const job = JSON.stringify(read((await init('github'))[1]!));
   expect(job.match(/(?<=-- dsp )\w+/g)).toEqual(['explore']);
   expect(JSON.stringify(read(nightlyFile))).toContain('dsp explore --seed');
 });
@@ -175,17 +307,17 @@ interface GithubWorkflow {
   readonly jobs: Record<string, { readonly steps: readonly { run?: string; if?: string }[] }>;
 }
 
-test('on GitHub a pull request gets --depth first, and its push nothing', () => {
-  const { init, read } = project({ 'dsp.config.ts': sweep });
-  const { on, jobs } = read(init('github')[0]!) as GithubWorkflow;
+test('on GitHub a pull request gets --depth first, and its push nothing', async () => {
+  const { init, read } = project({ 'dsp.config.ts': shopConfig });
+  const { on, jobs } = read((await init('github'))[0]!) as GithubWorkflow;
   const lines = jobs['dsp']!.steps.map(({ run = '' }) => run);
   expect(on).toEqual(['pull_request', 'merge_group']);
   expect(argumentsIn(lines, {})).toEqual(quick);
 });
 
-test('on GitHub the shards of a night have one seed, and the first also explores', () => {
-  const { init, read } = project({ 'dsp.config.ts': sweep });
-  const { on, env, jobs } = read(init('github')[1]!) as GithubWorkflow;
+test('on GitHub the shards of a night have one seed, and the first also explores', async () => {
+  const { init, read } = project({ 'dsp.config.ts': shopConfig });
+  const { on, env, jobs } = read((await init('github'))[1]!) as GithubWorkflow;
   expect(Object.keys(on as object)).toEqual(['schedule', 'workflow_dispatch']);
   expect(env).toEqual({ NIGHTLY_SEED: '${{ inputs.seed || github.run_id }}' });
   for (const shard of [1, 2]) {
@@ -200,11 +332,11 @@ test('on GitHub the shards of a night have one seed, and the first also explores
 
 type GitlabJobs = Record<string, { readonly script: string[]; readonly rules: object[] }>;
 
-test("on GitLab a night's seed follows from its pipeline, unless a variable sets it", () => {
-  const { init, read } = project({ 'dsp.config.ts': sweep });
-  const jobs = read(init('gitlab')[0]!) as GitlabJobs;
-  expect(argumentsIn(jobs['dsp']!.script, {})).toEqual(quick);
-  const { script } = jobs['dsp-nightly']!;
+test("on GitLab a night's seed follows from its pipeline, unless a variable sets it", async () => {
+  const { init, read } = project({ 'dsp.config.ts': shopConfig });
+  const [gate, night] = await init('gitlab');
+  expect(argumentsIn((read(gate!) as GitlabJobs)['dsp']!.script, {})).toEqual(quick);
+  const { script } = (read(night!) as GitlabJobs)['dsp-nightly']!;
   const env = { CI_PIPELINE_ID: '42', CI_NODE_INDEX: '1', CI_NODE_TOTAL: '4' };
   expect(argumentsIn(script, env)).toEqual(nightly('42000', 1));
   const repeated = { ...env, CI_NODE_INDEX: '2', NIGHTLY_SEED: '7' };
@@ -218,79 +350,95 @@ test.each([
   [undefined, inMergeRequest],
   ['workflow: { rules: [{ if: $CI_MERGE_REQUEST_IID }] }', inMergeRequest],
   ['build: { script: make } # no merge_requests', inBranch],
-])('beside the pipeline %s, the quick job for GitLab runs only if %s', (pipeline, condition) => {
-  const files = { 'dsp.config.ts': sweep, ...(pipeline && { '.gitlab-ci.yml': pipeline }) };
-  const { init, read } = project(files);
-  expect((read(init('gitlab')[0]!) as GitlabJobs)['dsp']!.rules).toEqual([
-    { if: expect.stringContaining('"schedule"'), when: 'never' },
-    { if: condition },
-  ]);
-});
+])(
+  'beside the pipeline %s, the quick job for GitLab runs only if %s',
+  async (pipeline, condition) => {
+    const files = { 'dsp.config.ts': shopConfig, ...(pipeline && { '.gitlab-ci.yml': pipeline }) };
+    const { init, read } = project(files);
+    expect((read((await init('gitlab'))[0]!) as GitlabJobs)['dsp']!.rules).toEqual([
+      { if: expect.stringContaining('"schedule"'), when: 'never' },
+      { if: condition },
+    ]);
+  },
+);
 
 test.each([
   ['github', '"node-version-file":".nvmrc"'],
   ['gitlab', '"image":"node:22-trixie"'],
-] as const)("the job for %s runs on the project's Node", (service, expected) => {
-  const { init, read } = project({ 'dsp.config.ts': '', '.nvmrc': '22' });
-  expect(JSON.stringify(read(init(service)[0]!))).toContain(expected);
+] as const)("the job for %s runs on the project's Node", async (service, expected) => {
+  const { init, read } = project({ 'dsp.config.ts': clusterConfig, '.nvmrc': '22' });
+  expect(JSON.stringify(read((await init(service))[0]!))).toContain(expected);
 });
 
-test('without a package.json, the job installs the packages that the configuration needs', () => {
+test('without a package.json, the job installs the packages that the configuration needs', async () => {
   const { init, read } = project({
-    'dsp.config.ts': `import { defineSystem } from 'dsp-harness';
-      import { once } from 'node:events';
+    'dsp.config.ts': `import { once } from 'node:events';
       import grpc from '@grpc/grpc-js';
-      defineSystem({ stockClient: { name: 'nats' } });`,
+      ${configOf("...server, stockClient: { name: 'nats' }")}`,
+    'node_modules/@grpc/grpc-js/index.js': '',
     'node_modules/@grpc/grpc-js/package.json': '{"version":"1.2.3"}',
   });
-  expect(JSON.stringify(read(init('github')[0]!))).toMatch(
+  expect(JSON.stringify(read((await init('github'))[0]!))).toMatch(
     /tgz @grpc\/grpc-js@1.2.3 @nats-io\/transport-node@[\d.]+"/,
   );
 });
 
-test('the job explores a Compose file that needs a variable of the CI service', () => {
+test('the job explores a Compose file that needs a variable of the CI service', async () => {
   const { init, read } = project({
-    'dsp.config.ts': "compose: 'compose.yaml', actions: { pay }",
+    'dsp.config.ts': configOf("compose: 'compose.yaml'", '...actions'),
     'compose.yaml': `services:
-      api: { image: '\${IMAGE_OF_THIS_COMMIT}' }
-      db: { image: 'postgres:17' }
+      api: { image: 'shop:\${TAG_OF_THIS_COMMIT}', ports: [80] }
+      db: { image: 'postgres:17', environment: { POSTGRES_PASSWORD: test } }
       # cache: { image: redis }`,
   });
-  const job = JSON.stringify(read(init('github')[0]!));
+  const job = JSON.stringify(read((await init('github'))[0]!));
   expect(job).toContain('dsp explore');
   expect(/nftables ([^"]*)/.exec(job)?.[1]).toBe('postgresql');
 });
 
+const composed = "compose: 'compose.yaml'";
+const composeFile = { 'compose.yaml': 'services: { api: { image: shop, ports: [80] } }' };
+
 test.each([
-  ["runtime: 'docker'", true],
-  ["actions: { pay } // runtime: 'docker'", false],
-  ["actions: { pay }, compose: 'compose.yaml'", true],
-  ["command: ['./store']", true],
-  ["command: ['./store'], runtime: 'sim'", false],
-  ["addresses: ['10.0.0.1:80']", false],
-  ["compose: 'compose.yaml'", true],
-  ["compose: 'compose.yaml', traffic: { command: 'npm test' }", true],
-  ["actions: { pay }, compose: 'compose.yaml', api: { command: ['./api'] }", false],
-])('the job for GitLab of %s has Docker-in-Docker: %s', (config, expected) => {
-  const { init, read } = project({ 'dsp.config.ts': config });
-  expect(JSON.stringify(read(init('gitlab')[0]!)).includes('tcp://docker:2375')).toBe(expected);
-});
+  [shop, "...actions, runtime: 'docker'", true],
+  [shop, '...actions', false],
+  [shop, "...actions, load: './stress'", true],
+  [composed, '...actions', true],
+  [cluster, '', true],
+  [cluster, "runtime: 'sim'", false],
+  [running, '', false],
+  [composed, "traffic: { command: 'npm test' }", true],
+  [`${composed}, roles: { api: { command: ['./api'] } }`, '...actions', false],
+])(
+  'the job for GitLab of %s with %s has Docker-in-Docker: %s',
+  async (system, settings, expected) => {
+    const { init, read } = project({ 'dsp.config.ts': configOf(system, settings), ...composeFile });
+    expect(JSON.stringify(read((await init('gitlab'))[0]!)).includes('tcp://docker:2375')).toBe(
+      expected,
+    );
+  },
+);
 
 test.each([
   ['gitlab', true],
   ['github', false],
-] as const)('the job for %s runs Compose services in containers: %s', (service, expected) => {
-  const { init, read } = project({ 'dsp.config.ts': "compose: 'compose.yaml'" });
-  expect(JSON.stringify(read(init(service)[0]!)).includes('sweep --runtime docker')).toBe(expected);
+] as const)('the job for %s runs Compose services in containers: %s', async (service, expected) => {
+  const { init, read } = project({
+    'dsp.config.ts': configOf(`${composed}, ...client`),
+    ...composeFile,
+  });
+  expect(JSON.stringify(read((await init(service))[0]!)).includes('sweep --runtime docker')).toBe(
+    expected,
+  );
 });
 
-test('nothing is written where the workflow exists', () => {
+test('nothing is written where the workflow exists', async () => {
   const { init, folder } = project({});
-  const [config, quick] = init('github');
+  const [config, quick] = await init('github');
   rmSync(join(folder, config!));
-  expect(() => init('github')).toThrow(/dsp.yml already exists/);
+  await expect(init('github')).rejects.toThrow(/dsp.yml already exists/);
   rmSync(join(folder, quick!));
-  expect(() => init('github')).toThrow(/dsp.nightly.yml already exists/);
+  await expect(init('github')).rejects.toThrow(/dsp.nightly.yml already exists/);
   expect(readdirSync(join(folder, '.github/workflows'))).toEqual(['dsp.nightly.yml']);
   expect(readdirSync(folder)).toEqual(['.github']);
 });
@@ -301,14 +449,14 @@ const workspace = {
   'js/pnpm-workspace.yaml': 'packages: [apps/*]',
   'js/pnpm-lock.yaml': '',
   'js/apps/api/package.json': '{}',
-  'js/apps/api/dsp.config.ts': '',
+  'js/apps/api/dsp.config.ts': clusterConfig,
 };
 
-test('the workflow of a member of a workspace is in the root, and names its folders', () => {
+test('the workflow of a member of a workspace is in the root, and names its folders', async () => {
   const { init, read } = project(workspace);
   const file = '.github/workflows/dsp-js-apps-api.yml';
   const nightly = '.github/workflows/dsp-js-apps-api.nightly.yml';
-  expect(init('github', 'js/apps/api')).toEqual([file, nightly]);
+  expect(await init('github', 'js/apps/api')).toEqual([file, nightly]);
   const inMember = { 'working-directory': 'js/apps/api' };
   const steps = [
     { uses: 'actions/checkout@v7' },
@@ -336,7 +484,7 @@ test('the workflow of a member of a workspace is in the root, and names its fold
   ];
   expect(read(file)).toMatchObject({ name: 'dsp js/apps/api', jobs: { dsp: { steps } } });
   const cache = (action: string): object => ({
-    uses: `actions/cache/${action}@v5`,
+    uses: `actions/cache/${action}@v6`,
     with: { path: 'js/apps/api/results/nights' },
   });
   // The cache is saved once its files belong to the runner's user again.
@@ -352,9 +500,13 @@ test('the workflow of a member of a workspace is in the root, and names its fold
   });
 });
 
-test('so is its job for GitLab', () => {
+test('so is its job for GitLab', async () => {
   const { init, read } = project(workspace);
-  expect(init('gitlab', 'js/apps/api')).toEqual(['.gitlab-ci.yml']);
+  expect(await init('gitlab', 'js/apps/api')).toEqual([
+    '.gitlab-ci.yml',
+    '.gitlab/dsp-js-apps-api.nightly.yml',
+    '.gitlab/dsp-js-apps-api.nightly.sh',
+  ]);
   expect(read('.gitlab-ci.yml')).toMatchObject({
     'dsp js/apps/api': { script: [expect.stringMatching(/^pnpm exec dsp container .* sweep /)] },
     '.dsp js/apps/api': {
@@ -377,14 +529,18 @@ test('so is its job for GitLab', () => {
   });
 });
 
-test.each(['github', 'gitlab'] as const)('each folder gets one file for %s', (service) => {
+test.each(['github', 'gitlab'] as const)('each folder gets one file for %s', async (service) => {
   const folders = ['a/b', 'a-b', 'a: #b', 'é', 'nightly', ''];
-  const configs = Object.fromEntries(folders.map((each) => [join(each, 'dsp.config.ts'), '']));
+  const configs = Object.fromEntries(
+    folders.map((each) => [join(each, 'dsp.config.ts'), clusterConfig]),
+  );
   const { init, read } = project({ '.git': '', ...configs });
-  const files = folders.map((folder) => init(service, folder)[0]!);
+  const files: string[] = [];
+  for (const folder of folders) files.push((await init(service, folder))[0]!);
   expect(new Set(files).size).toBe(folders.length);
   expect(JSON.stringify(read(files[2]!))).toContain(
     service === 'github' ? '"working-directory":"a: #b"' : '"a: #b/results/',
   );
-  for (const folder of folders) expect(() => init(service, folder)).toThrow('already exists');
+  for (const folder of folders)
+    await expect(init(service, folder)).rejects.toThrow('already exists');
 });

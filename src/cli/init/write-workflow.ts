@@ -1,118 +1,67 @@
 /** Writes the CI jobs into the root of the repository; never overwrites a file. */
-import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
-import { environmentError, messageOf } from '../../core/errors.ts';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { environmentError, messageOf, usageError } from '../../core/errors.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
-import { ciCommands, startsRealCluster } from './ci-commands.ts';
+import { ciCommands, needsPrivileges } from './ci-commands.ts';
+import type { JobConfiguration } from './ci-configuration.ts';
 import { nightlyWorkflow, pullRequestWorkflow } from './ci-github.ts';
-import { gitlabPipeline } from './ci-gitlab.ts';
+import { gatePipeline, nightlyPipeline } from './ci-gitlab.ts';
 import { projectNode } from './ci-node.ts';
 import { configuredPackages } from './ci-packages.ts';
 import { serverPackages, switchesToDocker, usesDocker } from './ci-servers.ts';
 import { configText } from './config-text.ts';
-import { type GitlabProject, gitlabProjectOf, type PipelineKind } from './gitlab-project.ts';
+import { branchScript, nightlyBranchOf, refInput } from './gitlab-branch.ts';
+import { gitlabFile } from './gitlab-files.ts';
+import type { PipelineKind } from './gitlab-pipeline.ts';
+import { type GitlabProject, gitlabProjectOf } from './gitlab-project.ts';
 import { type Installation, installation } from './package-manager.ts';
-import { foldersUp, readProjectFile } from './project-files.ts';
 import type { InitRow } from './row.ts';
-import {
-  type CiService,
-  hasShards,
-  type Job,
-  jobName,
-  shardCount,
-  type Tier,
-} from './workflow-text.ts';
-import { alreadyExists } from './write-config.ts';
-
-export interface Workflow {
-  readonly service: CiService;
-  /** The root of the git repository, or the tested folder if it is not in one. */
-  readonly root: string;
-  /** The tested folder and the new file, relative to `root`. */
-  readonly folder: string;
-  readonly file: string;
-  /** The new files as they are shown to the user: `file`, and on GitHub the nightly workflow. */
-  readonly paths: readonly string[];
-}
-
-const gitlabFile = '.gitlab-ci.yml';
-
-/**
- * Chooses the paths of the new files. Throws a usage error if the folder already has a job. An
- * existing GitLab pipeline gets a separate file to include.
- */
-export function newWorkflow(testedFolder: string, service: CiService): Workflow {
-  const real = existsSync(testedFolder) ? realpathSync(testedFolder) : resolve(testedFolder);
-  const root = foldersUp(real).find((each) => existsSync(join(each, '.git'))) ?? real;
-  const folder = relative(root, real);
-  const file = fileFor(service, root, folder);
-  const path = folder === '' ? join(testedFolder, file) : relative('.', join(root, file));
-  // No folder's own file has a second dot in its name.
-  const paths = service === 'github' ? [path, path.replace(/\.yml$/, '.nightly.yml')] : [path];
-  const existing = paths.find((each) => existsSync(each));
-  if (existing !== undefined) throw alreadyExists(existing, 'it has a job for dsp');
-  return { service, root, folder, file, paths };
-}
-
-/** Returns the file that already has the folder's job, or else an unused file name. */
-function fileFor(service: CiService, root: string, folder: string): string {
-  const name = jobName(folder);
-  // A file qualifies if it does not exist, or has this job: as its `name` on GitHub, or as a key on
-  // GitLab.
-  const isFreeOrOwn = (file: string): boolean =>
-    readProjectFile(join(root, file))
-      ?.split(/\r?\n/)
-      .some((line) => line.trimEnd() === `name: ${name}` || line.startsWith(`${name}:`)) ?? true;
-  if (service === 'gitlab' && isFreeOrOwn(gitlabFile)) return gitlabFile;
-  const stem = ['dsp', ...(folder.match(/\w+/g) ?? [])].join('-');
-  const base = `${service === 'github' ? '.github/workflows' : '.gitlab'}/${stem}`;
-  let file = `${base}.yml`;
-  if (folder === '') return file;
-  // Number the file if its name is taken, as the folders `a/b` and `a-b` have the same stem.
-  // `dsp.yml` is reserved for the root's job.
-  for (let copy = 2; file.endsWith('/dsp.yml') || !isFreeOrOwn(file); copy++)
-    file = `${base}-${copy}.yml`;
-  return file;
-}
+import type { Workflow } from './workflow-files.ts';
+import { hasShards, type Job, shardCount, type Tier } from './workflow-text.ts';
 
 /** Writes the jobs. Returns rows for the user: what they run, and the next steps. */
-export function writeWorkflow(workflow: Workflow): readonly InitRow[] {
-  const { service, root, folder, file, paths } = workflow;
-  const tested = join(root, folder);
-  const code = configText(tested);
+export function writeWorkflow(workflow: Workflow, config: JobConfiguration): readonly InitRow[] {
+  if (!config.hasClient && !config.hasCommand)
+    throw usageError(
+      'the jobs need a load, and the configuration has neither a client nor a command',
+      "add your stress tool or tests to defineConfig, as in load: ['./stress.sh'], and repeat this command",
+    );
+  const { service, root, folder, files, paths } = workflow;
+  const code = configText(join(root, folder));
   const packages = withConfiguredPackages(installation(root, folder), root, code);
   const node = projectNode(root, folder);
-  const isSwitched = switchesToDocker(code, service);
-  const { commands, rows } = ciCommands(code, tested, isSwitched ? ['--runtime', 'docker'] : []);
-  const servers = serverPackages(code, tested, service);
+  const flags = switchesToDocker(config, service) ? ['--runtime', 'docker'] : [];
+  const { commands, rows } = ciCommands(config, flags);
   const job = {
     folder,
     node,
     packages,
-    servers,
+    servers: serverPackages(config, code, service),
     commands,
-    usesDocker: isSwitched || usesDocker(code),
-    inContainer: service === 'gitlab' && startsRealCluster(code),
+    usesDocker: usesDocker(config, service),
+    inContainer: service === 'gitlab' && needsPrivileges(config),
   };
-  const gitlab =
-    service === 'gitlab' ? gitlabProjectOf(readProjectFile(join(root, gitlabFile))) : undefined;
+  const gitlab = service === 'gitlab' ? gitlabProjectOf(root) : undefined;
   const contents = gitlab
-    ? [gitlabPipeline(job, gitlab)]
+    ? [gatePipeline(job, gitlab), nightlyPipeline(job, files.script), branchScript(files.nightly)]
     : [pullRequestWorkflow(job), nightlyWorkflow(job)];
   for (const [index, path] of paths.entries()) writeNewFile(path, contents[index]!);
-  const isIncluded = service === 'gitlab' && file !== gitlabFile;
   return [
     ...tierRows(job, gitlab?.kind),
     ...rows,
     ...(gitlab && job.usesDocker && !job.inContainer ? [remoteDaemonRow] : []),
     ['job uses', `Node ${node.major}`, node.file ?? 'no file pins a version'],
-    ...(isIncluded ? [['next', `add "include: ${file}"`, `to ${gitlabFile}`]] : []),
-    ...(gitlab ? gitlabRows(job, gitlab) : []),
     ...(packages.isPlugAndPlay ? [linkerRow] : []),
-    ['next', `edit ${gitlab ? paths[0] : 'both workflows'}`, 'build or install your server there'],
+    [
+      'next',
+      `edit both ${gitlab ? '.yml files' : 'workflows'}`,
+      'build or install your server there',
+    ],
     packages.tarball === undefined
       ? ['next', 'check package.json', 'CI needs dsp as a git URL or a file of the repository']
       : ['next', `commit ${packages.tarball}`, 'CI installs dsp from that file'],
+    ...(gitlab ? gitlabRows(job, workflow, gitlab) : []),
   ];
 }
 
@@ -145,24 +94,21 @@ function tierRows(job: Job, kind: PipelineKind | undefined): readonly InitRow[] 
   ];
 }
 
-function gitlabRows(job: Job, { deployments }: GitlabProject): readonly InitRow[] {
-  const guardRow = [
-    'next',
-    `keep ${deployments.join(', ')} out of schedules`,
-    'the job dsp-guard has the rule to add, and fails every schedule until you remove it',
-  ];
+function gitlabRows(job: Job, { files, paths }: Workflow, { doubts }: GitlabProject): InitRow[] {
+  const branch = nightlyBranchOf(files.nightly);
+  const includeRow = ['next', `add "include: ${files.gate}"`, `to ${gitlabFile}`];
   return [
-    ...(deployments.length > 0 ? [guardRow] : []),
-    scheduleRow,
+    ...(files.gate === gitlabFile ? [] : [includeRow]),
+    ...doubts.map((doubt) => ['next', 'check that a merge request runs dsp', doubt]),
     job.usesDocker || job.inContainer ? runnerRow : processesRow,
+    ['next', `sh ${quoted(paths[2]!)}`, `pushes the branch ${branch}, which has only dsp's jobs`],
+    [
+      'next',
+      `create a pipeline schedule for ${branch}`,
+      `set its input ${refInput} to your default branch; do not save a schedule without that input`,
+    ],
   ];
 }
-
-const scheduleRow: InitRow = [
-  'next',
-  'create a pipeline schedule',
-  'GitLab starts the nightly jobs only from one',
-];
 
 const remoteDaemonRow: InitRow = [
   'job omits',
