@@ -14,6 +14,7 @@ import { commandLoadOf } from '../core/model/command-load.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { hasExternalRoles } from '../core/model/roles.ts';
 import { currentRules } from '../core/model/rules.ts';
+import { traitsOf } from '../core/model/runtime-traits.ts';
 import { fillInMark } from '../core/seams/client-bug.ts';
 import type { System } from '../core/seams/system.ts';
 import { addEnvironment } from '../redaction/current.ts';
@@ -58,13 +59,15 @@ export async function jobConfigurationIn(folder: string): Promise<JobConfigurati
   const exploration = unvalidatedExploration(config, hasTraffic, definitions);
   const explored = resolvePlan(exploration, definitions);
   const { system } = explored;
+  const { isVirtual, usesImages } = traitsOf(config.runtime);
   const workload = fields(fields(file.workloads)[config.workload]);
   const actions = Object.entries(fields(workload['actions']));
   const isExample = actions.some(
     ([name, action]) => `${name}: ${String(action)}` === exampleAction,
   );
   return {
-    runtime: config.runtime,
+    isSimulated: isVirtual,
+    usesImages,
     nemeses: config.nemesis.filter((name) => name !== 'none'),
     hasTimeLimit: resolved.given.settings.includes('timeLimit'),
     hasClient:

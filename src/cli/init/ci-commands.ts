@@ -35,8 +35,6 @@ export function ciCommands(config: JobConfiguration, flags: readonly string[]): 
   };
 }
 
-const isSimulated = ({ runtime }: JobConfiguration): boolean => runtime === 'sim';
-
 const allWorkloads = '--workload all';
 
 const nightSeconds = 3600;
@@ -45,7 +43,7 @@ const firstRoundIfQuick = { quick: ['--depth first'], nightly: [allWorkloads] };
 
 const exploreCommand = (config: JobConfiguration): CiCommand => ({
   name: 'explore',
-  flags: isSimulated(config) ? ['--runtime', 'process'] : [],
+  flags: config.isSimulated ? ['--runtime', 'process'] : [],
   // Beside traffic, the only workload may still be the example, whose actions the service lacks.
   flagsOfTier: { ...firstRoundIfQuick, ...(config.hasOnlyTraffic && { nightly: [] }) },
   why: `with the ${config.hasTraffic ? 'traffic' : 'actions'}`,
@@ -86,7 +84,7 @@ const isOwnCluster = ({ hasActions, hasAddresses }: JobConfiguration): boolean =
 
 /** A command needs a sandbox. A cluster needs namespaces, and its promises may need disk faults. */
 export const needsPrivileges = (config: JobConfiguration): boolean =>
-  config.hasCommand || (isOwnCluster(config) && !config.hasTraffic && !isSimulated(config));
+  config.hasCommand || (isOwnCluster(config) && !config.hasTraffic && !config.isSimulated);
 
 /** `test` leaves the choice of the sweep to the configuration. */
 function sweepCommand(
@@ -94,7 +92,7 @@ function sweepCommand(
   name: 'sweep' | 'test',
   flags: readonly string[],
 ): CiCommand {
-  if (!isSimulated(config)) {
+  if (!config.isSimulated) {
     const why = `the sweep${config.hasCommand ? ' with your command' : ''}, one fault at a time`;
     // Shards would disturb each other through whatever they share.
     const isSharded = !config.hasAddresses && !config.hasOutside;
@@ -125,7 +123,7 @@ function sweepCommand(
 
 function randomFaultsCommand(config: JobConfiguration): CiCommand {
   const faults = 'the configured faults';
-  if (isSimulated(config))
+  if (config.isSimulated)
     return campaignCommand(faults, [], {
       quick: ['--seeds 20'],
       nightly: [allWorkloads, '--seeds 100'],

@@ -1,7 +1,9 @@
 /** What the generator of CI jobs knows about the loaded configuration. */
 
 export interface JobConfiguration {
-  readonly runtime: string;
+  readonly isSimulated: boolean;
+  /** Its runtime starts containers. */
+  readonly usesImages: boolean;
   /** Without `none`. */
   readonly nemeses: readonly string[];
   readonly hasTimeLimit: boolean;

@@ -4,12 +4,12 @@ import { products } from '../../core/products/catalogue.ts';
 import type { JobConfiguration } from './ci-configuration.ts';
 import type { CiService } from './workflow-text.ts';
 
-/** GitLab's runners forbid mounts, which most Compose services need in order to run as processes. */
+/** GitLab's runners forbid mounts, which most Compose services need to run as processes. */
 export const switchesToDocker = (config: JobConfiguration, service: CiService): boolean =>
-  service === 'gitlab' && config.runtime === 'process' && config.isAllImages;
+  service === 'gitlab' && config.isAllImages && !config.usesImages && !config.isSimulated;
 
 export const usesDocker = (config: JobConfiguration, service: CiService): boolean =>
-  config.runtime === 'docker' || switchesToDocker(config, service);
+  config.usesImages || switchesToDocker(config, service);
 
 /**
  * The names of the images and server programs. A role's command may be a function of a running

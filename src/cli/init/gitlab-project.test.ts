@@ -40,7 +40,7 @@ const always = '{ when: always }';
 test.each([
   `${template('Workflows/MergeRequest-Pipelines')}\n${unit}`,
   `${workflow(always)}\n${unit}`,
-  `${workflow('{ if: $CI_COMMIT_BRANCH && $CI_OPEN_MERGE_REQUESTS, when: never }', always)}`,
+  workflow('{ if: $CI_COMMIT_BRANCH && $CI_OPEN_MERGE_REQUESTS, when: never }', always),
   `${workflow('{ if: $CI_MERGE_REQUEST_DRAFT == "true", when: never }', always)}\n${unit}`,
   `${workflow('{ changes: [docs], when: never }', inRequest)}\n${unit}`,
   `include: ci/**.yml\n${unit}`,

@@ -183,7 +183,7 @@ const frozen = (lock: string | undefined): string =>
 const fromNpm = (name: string, version: string): string =>
   `npm install --global ${quoted(`${name}@${version}`)}`;
 
-/** Node 26 has no Corepack. Older images and GitHub's runners have a `yarn`, which this replaces. */
+/** Node 26 has no Corepack. Older images and GitHub's runners have a `yarn` to replace. */
 const yarnFromNpm = (name: string, version: string): string => `${fromNpm(name, version)} --force`;
 
 /**

@@ -45,7 +45,7 @@ export function newWorkflow(testedFolder: string, service: CiService): Workflow 
   return { service, root, folder, files, paths };
 }
 
-/** The path without extension of the files that already have the folder's jobs, or an unused one. */
+/** The path without extension of the files that have the folder's jobs, or an unused one. */
 function baseFor(service: CiService, root: string, folder: string): string {
   const stem = ['dsp', ...(folder.match(/\w+/g) ?? [])].join('-');
   const first = `${service === 'github' ? '.github/workflows' : '.gitlab'}/${stem}`;

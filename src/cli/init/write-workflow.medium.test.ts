@@ -1,46 +1,18 @@
 import { execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
-import { join, relative } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
-import { parse, parseAllDocuments } from 'yaml';
-import { initWithCi } from '../init-with-ci.ts';
-import { folderWith, fullHost } from './folder.fixture.ts';
-import type { InitOptions } from './survey.ts';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import {
+  clientless,
+  cluster,
+  clusterConfig,
+  configOf,
+  project,
+  running,
+  shop,
+  shopConfig,
+} from './ci-project.fixture.ts';
 import type { CiService } from './workflow-text.ts';
-
-function project(files: Readonly<Record<string, string>>) {
-  const { folder, holder } = folderWith(files);
-  onTestFinished(() => rmSync(holder, { recursive: true }));
-  const dsp = new URL('../../../', import.meta.url);
-  return {
-    folder,
-    read: (file: string): unknown => parse(readFileSync(join(folder, file), 'utf8')),
-    async init(service: CiService, below = '', given: InitOptions = {}): Promise<string[]> {
-      const options = { host: fullHost, ...given };
-      const results = initWithCi(service, join(folder, below), undefined, [], dsp, options);
-      return (await Array.fromAsync(results))
-        .flatMap(({ written }) => written)
-        .map((path) => relative(realpathSync(folder), realpathSync(path)));
-    },
-  };
-}
-
-/** The source of a configuration with these fields of its system, and these settings. */
-const configOf = (system: string, settings = ''): string => `
-  import { mysql, postgres, redis } from 'dsp-harness';
-  const server = { command: ['./server'], ports: { client: 80 } };
-  const client = { offers: ['get', 'put'], connect: () => ({}) };
-  const pay = () => {};
-  const actions = { workloads: { pay: { actions: { pay } } }, workload: 'pay' };
-  export default { systems: { own: { ${system} } }, system: 'own', ${settings} };`;
-
-const clientless = '...server';
-const cluster = '...server, ...client';
-const running =
-  "roles: { a: { addresses: { n1: '127.0.0.9' }, ports: { client: 80 } } }, ...client";
-const shop = 'roles: { db: postgres(), api: server }';
-const clusterConfig = configOf(cluster);
-const shopConfig = configOf(shop, "...actions, nemesis: ['sweep']");
 
 /** The commands of a cluster for GitLab, as if they ran directly. */
 const withoutContainer = (text: string): string =>
@@ -91,67 +63,6 @@ test('beside a pipeline without the stage test, the gate has one that exists', a
   const jobs = read((await init('gitlab'))[0]!) as GitlabJobs;
   expect(jobs).toEqual({ '.dsp': expect.objectContaining({ stage: 'verify' }), dsp: jobs['dsp'] });
 });
-
-const gitIn =
-  (cwd: string) =>
-  (...words: string[]): string =>
-    execFileSync('git', words, { cwd, encoding: 'utf8', stdio: 'pipe' }).trim();
-
-function commitAll(folder: string): void {
-  const git = gitIn(folder);
-  git('init', '--initial-branch=main');
-  git('config', 'user.name', 'dsp');
-  git('config', 'user.email', 'dsp@example.com');
-  git('add', '--all');
-  git('commit', '--message=all');
-}
-
-test.each(['.gitlab-ci.yml', 'ci/our pipeline.yml'])(
-  "the branch for the schedule has only %s, which includes only dsp's jobs",
-  async (file) => {
-    const pipeline = 'ship: { script: ship, needs: [] }';
-    const { init, read, folder } = project({
-      'dsp.config.ts': clusterConfig,
-      '.gitlab-ci.yml': pipeline,
-    });
-    const [, nightly, script] = await init('gitlab');
-    commitAll(folder);
-    const git = gitIn(folder);
-    execFileSync('sh', [script!, '.', file], { cwd: folder, stdio: 'pipe' });
-    expect(git('status', '--short')).toBe('');
-    expect(git('ls-tree', '-r', '--name-only', 'dsp-nightly')).toBe(file);
-    expect(git('log', '--format=%s', 'dsp-nightly')).toMatch(/^.* \[skip ci]$/);
-    const [header, body] = parseAllDocuments(git('show', `dsp-nightly:${file}`)).map(
-      (each): unknown => each.toJS(),
-    );
-    expect(header).toHaveProperty('spec.inputs.dsp-ref', { description: expect.any(String) });
-    expect(body).toEqual({
-      include: [{ project: '$CI_PROJECT_PATH', ref: '$[[ inputs.dsp-ref ]]', file: `/${nightly}` }],
-      variables: { NIGHTLY_REF: '$[[ inputs.dsp-ref ]]', NIGHTLY_SEED: '$[[ inputs.dsp-seed ]]' },
-    });
-    const jobs = ['dsp-commit', '.dsp-nightly', 'dsp-nightly', 'dsp-merge'];
-    expect(Object.keys(read(nightly!) as object)).toEqual(jobs);
-  },
-);
-
-test.each(['.gitlab/dsp.yml', '.gitlab-ci.yml'])(
-  'a nightly job in %s is not replaced until its removal is committed',
-  async (file) => {
-    const { init, folder } = project({
-      'dsp.config.ts': clusterConfig,
-      '.gitlab-ci.yml': 'ship: { script: ship }',
-      [file]: 'dsp-nightly:\n  script: dsp',
-    });
-    commitAll(folder);
-    rmSync(join(folder, file));
-    await expect(init('gitlab')).rejects.toThrow('whose schedule would start your own jobs');
-    commitAll(folder);
-    const written = await init('gitlab');
-    commitAll(folder);
-    for (const each of written) rmSync(join(folder, each));
-    expect(await init('gitlab')).toEqual(written);
-  },
-);
 
 test('a system needs a client or a command before it gets jobs', async () => {
   const { init, folder } = project({ 'dsp.config.ts': configOf(clientless) });
