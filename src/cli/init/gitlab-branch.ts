@@ -1,5 +1,5 @@
 /**
- * Generates the script that creates the branch for a GitLab schedule (ADR 59). A schedule starts
+ * Generates the script that creates the branch for a GitLab schedule (ADR 60). A schedule starts
  * all jobs of its ref, so this branch has one file, which includes only dsp's nightly jobs.
  */
 import { basename } from 'node:path';

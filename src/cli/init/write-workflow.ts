@@ -1,7 +1,6 @@
 /** Writes the CI jobs into the root of the repository; never overwrites a file. */
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { environmentError, messageOf, usageError } from '../../core/errors.ts';
+import { join } from 'node:path';
+import { usageError } from '../../core/errors.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import { ciCommands, needsPrivileges } from './ci-commands.ts';
 import type { JobConfiguration } from './ci-configuration.ts';
@@ -19,6 +18,7 @@ import { type Installation, installation } from './package-manager.ts';
 import type { InitRow } from './row.ts';
 import type { Workflow } from './workflow-files.ts';
 import { hasShards, type Job, shardCount, type Tier } from './workflow-text.ts';
+import { writeNew } from './write-config.ts';
 
 /** Writes the jobs. Returns rows for the user: what they run, and the next steps. */
 export function writeWorkflow(workflow: Workflow, config: JobConfiguration): readonly InitRow[] {
@@ -46,7 +46,7 @@ export function writeWorkflow(workflow: Workflow, config: JobConfiguration): rea
   const contents = gitlab
     ? [gatePipeline(job, gitlab), nightlyPipeline(job, files.script), branchScript(files.nightly)]
     : [pullRequestWorkflow(job), nightlyWorkflow(job)];
-  for (const [index, path] of paths.entries()) writeNewFile(path, contents[index]!);
+  for (const [index, path] of paths.entries()) writeNew(path, contents[index]!);
   return [
     ...tierRows(job, gitlab?.kind),
     ...rows,
@@ -63,15 +63,6 @@ export function writeWorkflow(workflow: Workflow, config: JobConfiguration): rea
       : ['next', `commit ${packages.tarball}`, 'CI installs dsp from that file'],
     ...(gitlab ? gitlabRows(job, workflow, gitlab) : []),
   ];
-}
-
-function writeNewFile(path: string, text: string): void {
-  try {
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, text, { flag: 'wx' });
-  } catch (cause) {
-    throw environmentError(`${path} cannot be written: ${messageOf(cause)}`, undefined, cause);
-  }
 }
 
 /** Without a package.json, only the job's command says what to install. */
