@@ -14,6 +14,7 @@ const starters: Readonly<Record<string, string>> = {
   'cli/container/image': 'docker build',
   'cli/container/run-in-container': 'docker run',
   'cli/doctor/programs': 'installed tools, for their versions',
+  'cli/init/workflow-files': 'git',
   'cli/recording-summary': 'git',
   'core/host/git': 'git',
   'core/host/other-user': 'unshare, setpriv',

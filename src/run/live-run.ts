@@ -10,7 +10,7 @@ import { type HistoryHeader, isNemesis } from '../core/history/entry.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { usesEnv } from '../core/model/roles.ts';
 import type { RuntimeName } from '../core/seams/role.ts';
-import type { Cluster, Runtime } from '../core/seams/runtime.ts';
+import type { Cluster, ClusterSpec, Runtime } from '../core/seams/runtime.ts';
 import type { System } from '../core/seams/system.ts';
 import { nodeFolder } from '../runtimes/nodes.ts';
 import { prepareRoles } from '../runtimes/start-order.ts';
@@ -104,8 +104,7 @@ async function startAndRun(
 
   // Start the cluster, and what observes it.
   using host = isVirtual ? undefined : watchHost(clock, originNs, occupiedMs);
-  const nodeFolders = spec.topology.nodes.map((node) => nodeFolder(runFolder, node));
-  using _logTimes = isVirtual ? undefined : stampLogs(nodeFolders, () => clock.now());
+  using _logTimes = isVirtual ? undefined : stampLogs(nodeFoldersOf(spec), () => clock.now());
   const preparation = { runtime: runtime.name as RuntimeName, options: plan.options, signal };
   if (plan.roles !== undefined && !run.isPrepared) await prepareRoles(spec, preparation);
   await using cluster = await startWithLedger(spec, { plan, resolved, runtime, log, signal });
@@ -133,8 +132,7 @@ async function startAndRun(
   }
   if (unsettled === undefined) await program?.loadDrivers(cluster, untilLost);
   log(`every link responds, and the cluster has ${unsettled === undefined ? '' : 'not '}settled`);
-  if (!isVirtual && !hasBuiltInClients(plan))
-    for (const line of suggestedLogs(system, cluster.topology, runFolder)) spec.warn?.(line);
+  if (!isVirtual) suggestLogs(plan, spec);
 
   if (!mode.running.controlsCluster) statuses?.start();
   const events = watchers.use(
@@ -177,6 +175,14 @@ async function startAndRun(
   await runPhases(context, withTest(mode, run));
   if (run.afterPhases) await run.afterPhases(() => stopWatching(watchers, recorder));
   for (const loss of losses) loss.throwIfAborted();
+}
+
+const nodeFoldersOf = ({ topology, runFolder }: ClusterSpec): string[] =>
+  topology.nodes.map((node) => nodeFolder(runFolder, node));
+
+function suggestLogs(plan: Plan, { system, topology, runFolder, warn }: ClusterSpec): void {
+  if (hasBuiltInClients(plan)) return;
+  for (const line of suggestedLogs(system, topology, runFolder)) warn?.(line);
 }
 
 function stopWatching(...watchers: readonly (Disposable | undefined)[]): void {

@@ -53,7 +53,8 @@ export class LeaderSurvey {
     // On a busy host all may time out, which does not show that they report no generation.
     if (!statuses.some(Boolean)) {
       const hasReplied = async (): Promise<boolean> => (statuses = await ask()).some(Boolean);
-      await this.#controls.waitFor(hasReplied, this.#controls.timings.recoverySecondsMax());
+      const secondsMax = this.#controls.timings.recoverySecondsMax();
+      if (!(await this.#controls.waitFor(hasReplied, secondsMax))) return true;
     }
     if (statuses.some((status) => status?.leaders)) this.#withKeyLeaders.add(role.name);
     for (const status of statuses)

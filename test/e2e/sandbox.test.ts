@@ -108,7 +108,7 @@ const rows: readonly Row[] = [
 ];
 
 test('outside dsp, the stray program does both', async () => {
-  await execa('./stray', ['true'], { cwd: project.folder });
+  await execa(join(project.folder, 'stray'), ['true']);
   await expect.poll(harm).toEqual({ isEnded: true, isChanged: true });
 });
 

@@ -1,4 +1,4 @@
-/** The `dsp doctor` check of whether nodes and clients can be kept from signalling other processes. */
+/** The `dsp doctor` check of whether nodes and clients can signal other processes. */
 import { whyNoSignalScope } from '../../core/host/signal-scope.ts';
 import type { DoctorProbe } from './probe.ts';
 

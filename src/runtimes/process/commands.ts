@@ -10,25 +10,20 @@ import { clientPortsOf, hostNamesOf, roleAt } from '../../core/model/roles.ts';
 import { receiversOf } from '../../core/model/topology.ts';
 import type { ClusterSpec, Version } from '../../core/seams/runtime.ts';
 import { assertionsFolder, withAssertions } from '../assertions/real-nodes.ts';
-import type { Boot } from '../disks/machines.ts';
-import type { PrivateFiles } from '../files/private-files.ts';
 import { startMountsOf } from '../files/start-mounts.ts';
-import type { Views } from '../files/views.ts';
 import { demoEnvironment, launchSpec } from '../launch-spec.ts';
 import type { AddressPlan } from '../network/address-plan.ts';
 import { nodeFlags } from '../node-flags.ts';
 import { nodeFolder } from '../nodes.ts';
 import { recordLaunch } from '../record-launch.ts';
-import { hidingSockets } from '../user-databases/host-sockets.ts';
 import { inheritedBy } from '../user-databases/role-settings.ts';
 import { refuseMissingProgram } from './find-program.ts';
-import { namesInHostsFile, settableHostname, withHostname } from './hostname.ts';
-import { hasHostsFiles, underHostsFile, withGuardAsResolver } from './hosts-file.ts';
+import { namesInHostsFile } from './hostname.ts';
+import { hasHostsFiles } from './hosts-file.ts';
 import { commandWithAddresses, environmentWithAddresses } from './names-as-addresses.ts';
-import { inBoot } from './new-boot.ts';
 import type { NodeCommand } from './node-process.ts';
-import { kindOfNode, viewOfNode } from './node-views.ts';
-import type { NodeMemory } from './shared-memory.ts';
+import { kindOfNode } from './node-views.ts';
+import { serverConfinement, type ServerStorage } from './server-confinement.ts';
 
 /** The folder that serves as the node's disk. */
 export const dataFolderOf = ({ runFolder }: Pick<ClusterSpec, 'runFolder'>, node: NodeId): string =>
@@ -62,14 +57,8 @@ export function nodeCommandOf(
   return { ...common, ...command, environment };
 }
 
-interface StartSettings {
+interface StartSettings extends ServerStorage {
   readonly version?: Version;
-  readonly views?: Views | undefined;
-  readonly files?: PrivateFiles;
-  /** Present after a power loss. */
-  readonly boot?: Boot | undefined;
-  /** Absent where the node shares the host's. */
-  readonly memory?: NodeMemory | undefined;
 }
 
 type Common = Pick<NodeCommand, 'node' | 'folder' | 'dataFolder' | 'address'>;
@@ -111,8 +100,9 @@ function serverCommand(
   addressPlan: AddressPlan,
   { node, folder, dataFolder }: Common,
   temporaryFolder: string,
-  { version, views, files, boot, memory }: StartSettings,
+  { version, ...storage }: StartSettings,
 ): Command {
+  const { files } = storage;
   // Each start creates the node's temporary folder.
   const restart = existsSync(temporaryFolder) ? ({ isRestart: true } as const) : {};
   rmSync(temporaryFolder, { recursive: true, force: true });
@@ -156,45 +146,27 @@ function serverCommand(
       mounts: startMountsOf(files?.layout, node, dataFolder),
     },
   };
-  const kind = kindOfNode(spec, node);
   if (!hasHostsFiles())
     return {
       ...common,
-      confinement: { kind, network: [], mounts: [], variables: 'checked-together' },
+      confinement: { ...unguarded(kindOfNode(spec, node)), variables: 'checked-together' },
       ...withoutHostsFile(spec, node, command, environment, ipAddressOf),
       ...present({ workingFolder: files?.workingFolders?.get(node) ?? workingFolder }),
     };
   const hostsFile = resolve(folder, 'hosts');
   writeFileSync(hostsFile, hostsFileOf(spec, node, clientHosts, ipAddressOf));
-  const root = files?.roots.get(node);
-  const hostname = settableHostname(hostnameOf(spec, node));
-  const ownMemory = memory?.prefixes(workingFolder ?? '.', [
-    ...(root ?? []),
+  const settings = [
     ...command,
     ...Object.values({ ...(common.inherited ?? process.env), ...environment }),
-  ]);
-  // Inside its mount namespace, the command takes the node's shared memory, host name and boot,
-  // uses dsp's resolver (in a separate network), hides this host's database sockets, and enters
-  // the node's private root.
-  const mounts = underHostsFile(hostsFile, [
-    ...(ownMemory?.mount ?? []),
-    ...(hostname === undefined ? [] : withHostname(hostname, `${temporaryFolder}+hostname`)),
-    ...(boot ? inBoot(spec, boot, `${temporaryFolder}+boot`) : []),
-    ...(prefix.length > 0 ? withGuardAsResolver(`${temporaryFolder}+resolv.conf`) : []),
-    ...hidingSockets(spec),
-    ...(root ?? []),
-  ]);
-  const view = viewOfNode(spec, node);
-  const inView = views && view ? views.enter(view) : [];
-  const outer = ownMemory?.enter ?? views?.namespace(workingFolder ?? '.') ?? [];
-  const network = [...prefix, ...outer, ...(root ? files!.namespace : [])];
+  ];
+  const start = { networkPrefix: prefix, hostsFile, temporaryFolder, settings };
   const [file, ...args] = command;
   return {
     ...common,
     file: file!,
     arguments: args,
     environment,
-    confinement: { kind, network, mounts: [...inView, ...mounts], variables: 'checked-together' },
+    confinement: serverConfinement(spec, node, start, storage),
     ...present({ workingFolder }),
   };
 }

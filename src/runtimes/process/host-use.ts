@@ -6,7 +6,7 @@ import { lstatSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { isWithin, realPath } from '../../core/host/paths.ts';
 import { ephemeralPortFirst } from '../../core/model/traffic-log.ts';
-import type { HostUse } from '../../core/seams/runtime.ts';
+import type { HostUse } from '../../core/seams/host-use.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { groupMembersOf } from '../supervisor/group.ts';
 import { listenersAt, tcpTablesOf } from '../tcp-table.ts';
