@@ -14,7 +14,7 @@ import { Progress, type Round } from './progress.ts';
 import { type CommandResult, failedReportOf, hasFailedAssertion } from './runner.ts';
 import type { CommandSession } from './session.ts';
 import { isLoad, type TestCommand } from './template.ts';
-import type { Timeline, Timelines } from './timelines.ts';
+import type { Timeline } from './timelines.ts';
 
 export interface Calm {
   readonly baseline: Baseline;
@@ -41,10 +41,9 @@ export async function runFirstCommand(
   return whileWarmingUp(session, attempt, (result) => !isWorthRetry([result]));
 }
 
-/** It ends with the checks of the current timeline, and may move some to a later one. */
-export async function measureCalm(session: CommandSession, timelines: Timelines): Promise<Calm> {
+/** It ends with the timeline's check. */
+export async function measureCalm(session: CommandSession, timeline: Timeline): Promise<Calm> {
   const { controls } = session;
-  const timeline = timelines.current;
   const { round, startSeconds } = await firstRound(session, timeline);
   await requirePassed(session, round.results);
   const rounds = [round];
@@ -73,7 +72,9 @@ export async function measureCalm(session: CommandSession, timelines: Timelines)
     }
     rounds.push(next);
   }
-  return { baseline: baselineWith(await runChecks(session, timelines)) };
+  const checked = timeline.check ? [await session.load.runAlone(timeline.check)] : [];
+  await requirePassed(session, checked);
+  return { baseline: baselineWith(checked) };
 }
 
 function runRound(session: CommandSession, { repeated, singleton }: Timeline): Promise<Round> {
@@ -125,21 +126,6 @@ function passesIn(rounds: readonly Round[]): Map<string, number> {
   const results = rounds.flatMap((each) => each.results);
   const byName = Map.groupBy(results, ({ command }) => command.name);
   return new Map(Array.from(byName, ([name, { length }]) => [name, length]));
-}
-
-/** Checks share a cluster only if they pass one after the other here. */
-async function runChecks(session: CommandSession, timelines: Timelines): Promise<CommandResult[]> {
-  const passed: CommandResult[] = [];
-  for (const check of timelines.current.checks) {
-    const result = await session.load.runAlone(check);
-    if (passed.length > 0 && hasFailed(result)) {
-      timelines.splitBefore(check);
-      break;
-    }
-    await requirePassed(session, [result]);
-    passed.push(result);
-  }
-  return passed;
 }
 
 /** A command that has reached no node would fail again. */

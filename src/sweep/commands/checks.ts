@@ -1,23 +1,21 @@
-/** Runs the `eventually_` and `finally_` commands, which end a cluster's load. */
+/** Runs the `eventually_` or `finally_` command that ends a cluster's load. */
 import { hangSecondsOf, type Judging, pauseSeconds } from './recovery.ts';
 import type { CommandResult } from './runner.ts';
 import type { TestCommand } from './template.ts';
 
-/** Resolves with whether every check gave a result. */
-export async function runChecks(
+/** Resolves with whether the check gave a result, if there is one. */
+export async function runLastCheck(
   judging: Judging,
   singleton: CommandResult | undefined,
 ): Promise<boolean> {
   const { session, timeline } = judging;
+  const { check } = timeline;
+  if (check === undefined) return true;
   // Antithesis runs a `finally_` command only if every driver has run to its end.
   const unfinished = session.load.hasKilled
     ? 'but dsp had to kill a driver that hung'
     : singleton?.failure && 'but so did the singleton driver';
-  for (const check of timeline.checks) {
-    const doubt = check.kind === 'finally' ? unfinished : undefined;
-    if (!(await runCheck(judging, check, doubt))) return false;
-  }
-  return true;
+  return runCheck(judging, check, check.kind === 'finally' ? unfinished : undefined);
 }
 
 /**

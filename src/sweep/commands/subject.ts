@@ -30,14 +30,13 @@ import type { StepRecovery } from '../timings.ts';
 import type { Baseline } from './baseline.ts';
 import { measureCalm, requirePassed, runFirstCommand } from './calm.ts';
 import { commandCatalogue } from './catalogue.ts';
-import { runChecks } from './checks.ts';
+import { runLastCheck } from './checks.ts';
 import { endQuietPeriods, isBriefFault, startBeforeFault, startWithFault } from './load-start.ts';
 import { OwedWrites } from './owed-writes.ts';
 import { CommandProblems } from './problems.ts';
 import { type Judging, Recovery } from './recovery.ts';
 import { type CommandHost, CommandSession } from './session.ts';
 import { SingletonRun } from './singleton.ts';
-import { isCheck } from './template.ts';
 import { isSingleUse, Timelines } from './timelines.ts';
 
 /** A fault outlasts what its script waits for by this much, so that a new run can meet it. */
@@ -121,12 +120,13 @@ export class CommandSubject implements Subject, StepHost {
       if (this.state.has('crash')) return;
       throw error;
     }
-    const { progress, hasAssertions } = this.#judging!.baseline;
+    const { baseline, timeline } = this.#judging!;
+    const { progress, hasAssertions } = baseline;
     const { settings, requests } = this.#session.host;
     const nodes = isMeasured ? [] : clientNodes(this.#run.cluster.topology);
     this.#run.interpreter.note(commandsMeasured, {
       signs: progress.signs,
-      checks: settings.commands.filter(isCheck).map(({ name }) => name),
+      checks: timeline.check ? [timeline.check.name] : [],
       hasAssertions: hasAssertions || settings.assertion !== undefined,
       unusedNodes: nodes.filter((node) => !requests.usedNodes.has(node)),
     } satisfies CommandsMeasured);
@@ -179,7 +179,7 @@ export class CommandSubject implements Subject, StepHost {
   async audit(step: Step | undefined): Promise<Inspection> {
     if (step === undefined || !this.state.isUsable) return { isInspected: true };
     this.state.isSpent ||= isSingleUse(this.#judging!.timeline);
-    const isInspected = await runChecks(this.#judging!, this.#singleton?.result);
+    const isInspected = await runLastCheck(this.#judging!, this.#singleton?.result);
     await this.#singleton?.confirmRecovery();
     return { isInspected };
   }
@@ -225,7 +225,7 @@ export class CommandSubject implements Subject, StepHost {
 
   async #measure(): Promise<void> {
     const timelines = this.#timelines;
-    const { baseline, refusal } = await measureCalm(this.#session, timelines);
+    const { baseline, refusal } = await measureCalm(this.#session, timelines.current);
     const judging = this.#beginJudging(baseline);
     if (refusal) {
       if (await new Recovery(judging).untilRecovered()) throw refusal;
@@ -235,10 +235,10 @@ export class CommandSubject implements Subject, StepHost {
     timelines.baseline = baseline;
     if (!isSingleUse(judging.timeline)) return;
     this.state.isSpent = true;
-    const { singleton, checks } = judging.timeline;
+    const { singleton, check } = judging.timeline;
     const why = singleton
       ? `${singleton.name} cannot run twice`
-      : `no driver may follow ${checks[0]!.name}`;
+      : `no driver may follow ${check!.name}`;
     this.#run.warn?.(`${why}, so each step gets a fresh cluster`);
   }
 

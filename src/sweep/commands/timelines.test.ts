@@ -6,8 +6,8 @@ import { isSingleUse, type Timeline, Timelines, timelinesOf } from './timelines.
 const commandsOf = (...kinds: CommandKind[]): TestCommand[] =>
   kinds.map((kind, index) => ({ name: `${kind}${index}`, kind, words: [] }));
 
-const namesIn = ({ repeated, singleton, checks }: Timeline): string =>
-  [...(singleton ? [singleton] : []), ...repeated, ...checks].map(({ name }) => name).join(' ');
+const namesIn = ({ repeated, singleton, check }: Timeline): string =>
+  [singleton, ...repeated, check].flatMap((command) => command?.name ?? []).join(' ');
 
 const step = { name: { id: 'kill:all' } } as Step;
 
@@ -27,10 +27,9 @@ test('only a singleton or a check uses up a cluster', () => {
   expect(usesUp('singleton_driver', 'anytime')).toEqual([true]);
 });
 
-test('a check that cannot follow another gets all the steps again', () => {
+test('each check has a timeline of its own, with all the steps again', () => {
   const commands = commandsOf('serial_driver', 'eventually', 'finally');
   const timelines = new Timelines(commands, undefined);
-  timelines.splitBefore(commands[2]!);
   timelines.noteStep(step);
   expect(namesIn(timelines.current)).toBe('serial_driver0 eventually1');
   expect(timelines.advance()).toEqual([step]);

@@ -1,7 +1,8 @@
 /**
  * Which commands may share a cluster. Antithesis calls one history of a system a timeline. It has
  * one `first_` command, and either parallel and serial drivers or one run of one singleton driver.
- * No driver follows a check. A sweep performs all its steps with each such set of commands.
+ * It ends with one check, which may destroy the data. A sweep performs all its steps with each such
+ * set of commands.
  */
 import type { Step } from '../step.ts';
 import type { Baseline } from './baseline.ts';
@@ -11,7 +12,7 @@ export interface Timeline {
   /** They repeat. Beside a singleton, these are only the `anytime_` commands. */
   readonly repeated: readonly TestCommand[];
   readonly singleton?: TestCommand;
-  readonly checks: readonly TestCommand[];
+  readonly check?: TestCommand;
 }
 
 export function timelinesOf(commands: readonly TestCommand[]): Timeline[] {
@@ -19,19 +20,22 @@ export function timelinesOf(commands: readonly TestCommand[]): Timeline[] {
     commands.filter(({ kind }) => kinds.includes(kind));
   const drivers = ofKinds('parallel_driver', 'serial_driver');
   const watchers = ofKinds('anytime');
-  const checks = commands.filter(isCheck);
   const ofSingletons = ofKinds('singleton_driver').map((singleton): Timeline => ({
     repeated: watchers,
     singleton,
-    checks,
   }));
-  if (drivers.length === 0 && ofSingletons.length > 0) return ofSingletons;
-  return [{ repeated: [...drivers, ...watchers], checks }, ...ofSingletons];
+  const hasOnlySingletons = drivers.length === 0 && ofSingletons.length > 0;
+  const ofDrivers = hasOnlySingletons ? [] : [{ repeated: [...drivers, ...watchers] }];
+  const loads = [...ofDrivers, ...ofSingletons];
+  const checks = commands.filter(isCheck);
+  const withEachCheck = (load: Timeline): Timeline[] =>
+    Array.from(checks, (check) => ({ ...load, check }));
+  return checks.length === 0 ? loads : loads.flatMap(withEachCheck);
 }
 
 /** Whether a cluster can take only one step. */
-export const isSingleUse = ({ singleton, checks }: Timeline): boolean =>
-  singleton !== undefined || checks.length > 0;
+export const isSingleUse = ({ singleton, check }: Timeline): boolean =>
+  singleton !== undefined || check !== undefined;
 
 /** What the clusters of one sweep pass on to each other. */
 export class Timelines {
@@ -54,18 +58,6 @@ export class Timelines {
 
   noteStep(step: Step): void {
     this.#steps.set(step.name.id, step);
-  }
-
-  /** A check may destroy what the next one needs. That one and the rest get their own timeline. */
-  splitBefore(check: TestCommand): void {
-    const { current } = this;
-    const index = current.checks.indexOf(check);
-    this.#left.splice(
-      0,
-      1,
-      { ...current, checks: current.checks.slice(0, index) },
-      { ...current, checks: current.checks.slice(index) },
-    );
   }
 
   /** Moves on to the next timeline, and returns its steps; none after the last. */
