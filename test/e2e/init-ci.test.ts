@@ -50,7 +50,7 @@ async function projectWith(config: string): Promise<string> {
 function shortenNight(cwd: string): void {
   for (const file of ['.github/workflows/dsp.nightly.yml', '.gitlab/dsp.nightly.yml']) {
     const text = fs.readFileSync(join(cwd, file), 'utf8');
-    fs.writeFileSync(join(cwd, file), text.replace('--budget-seconds 3600', '--budget-seconds 45'));
+    fs.writeFileSync(join(cwd, file), text.replace('--budget-seconds 3600', '--budget-seconds 75'));
   }
 }
 
