@@ -7,6 +7,7 @@
  */
 import { present } from '../core/data/present.ts';
 import { type HistoryHeader, isNemesis } from '../core/history/entry.ts';
+import { StartError } from '../core/host/start-error.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { usesEnv } from '../core/model/roles.ts';
 import type { RuntimeName } from '../core/seams/role.ts';
@@ -65,14 +66,21 @@ export async function liveRun(
     areNodesReady = true;
     run.onStart(interpreter, cluster);
   };
+  let hasPrivateWrites = false;
+  const onPrivateWrites = (): void => void (hasPrivateWrites = true);
+  const clusterOptions = { ...run.clusterOptions, onPrivateWrites };
   try {
-    await startAndRun(plan, resolved, runtime, { ...run, onStart });
+    await startAndRun(plan, resolved, runtime, { ...run, clusterOptions, onStart });
   } catch (error) {
+    // A node sees its own files, so hiding them from others is not why it has exited.
+    if (error instanceof StartError && error.failure.kind === 'exited') hasPrivateWrites = false;
     // A third-party server may fail to start only because it is simulated. dsp's own programs
     // (`usesEnv`) do not.
     if (runtime.isVirtual && !usesEnv(resolved.system) && isFailedStart(error, areNodesReady))
       suggestProcesses(error, plan);
     throw error;
+  } finally {
+    if (hasPrivateWrites) run.clusterOptions.onPrivateWrites?.();
   }
 }
 

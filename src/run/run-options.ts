@@ -31,7 +31,7 @@ export interface RunOptions
   readonly onSecretKept?: (line: string) => void;
   /** Other clusters may run on this host at the same time, so none may change its files. */
   readonly sharesHost?: boolean;
-  /** Called at a cluster's end if its nodes have written files that only they could see. */
+  /** Called if nodes have written files that only they could see, and none exited at its start. */
   readonly onPrivateWrites?: () => void;
   /** Called if a second cluster on this host would use the same files or ports. */
   readonly onCollision?: (error: DspError) => void;
