@@ -140,6 +140,18 @@ describe.runIf(hasNetworks && hasUserNamespaces()).each(Object.entries(users))('
     expect(exitCode, all).toBe(0);
   });
 
+  test.runIf(hasPrograms.startScript)(
+    'a start script past the limit is told so',
+    full,
+    async () => {
+      rmSync(join(project.folder, 'dsp.config.mjs'));
+      writeScript('start', 'head -c 30000000 /dev/zero >build && exec node server.mjs');
+      const { exitCode, all } = await dsp(user, 'init -- ./start', { DSP_PRIVATE_FILES_MB: '20' });
+      expect(exitCode, all).toBe(69);
+      expect(all).toContain('raise DSP_PRIVATE_FILES_MB');
+    },
+  );
+
   test.each([
     ['removes its reports passes', 'rm "report.$$"', 0],
     ['keeps its reports ends at the limit, without a verdict', ':', 69],

@@ -59,6 +59,9 @@ export async function observeStart(
     new TracedScript(command, folder, variablesFor(folder, withheld), sandbox),
   );
   const servers = await untilStarted(script, spec);
+  // A script that has run out of room would fail with a message of its own, or leave cut files.
+  await sandbox.files.check();
+  sandbox.files.full.throwIfAborted();
   const { runs, originals } = script.log;
   const environment = runs[0]?.environment ?? new Map<string, string>();
   const { root } = sandbox;
