@@ -48,7 +48,8 @@ describe.runIf(hasNetworks)('a command as the load', () => {
   });
 
   test('a store that refuses all writes does not pass, although the driver does', async () => {
-    const { exitCode, all } = await sweep('--option bug=read-only', 'template');
+    // Four drivers that start over and over overload two cores, and a stall is then `unknown`.
+    const { exitCode, all } = await sweep('--option bug=read-only --concurrency 1', 'template');
     expect(exitCode, all).toBe(1);
     expect(verdict().findings[0]).toMatchObject({
       type: 'requests-refused',
