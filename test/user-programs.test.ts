@@ -18,7 +18,7 @@ const starters: Readonly<Record<string, string>> = {
   'cli/recording-summary': 'git',
   'core/host/git': 'git',
   'core/host/other-user': 'unshare, setpriv',
-  'core/host/signal-scope': 'a trial of Landlock',
+  'core/host/signal-scope': 'a trial of the limit on signals',
   'core/host/user-program': "users' programs",
   'judge/child': "dsp's judge",
   'network/links/serve': 'Toxiproxy',

@@ -22,7 +22,7 @@ export type Need =
   | 'go'
   | 'histories'
   | 'java'
-  | 'landlock'
+  | 'signal-scope'
   | 'mongodb'
   | 'mysql'
   | 'mysql8'

@@ -5,7 +5,7 @@ import type { DoctorProbe } from './probe.ts';
 export const probeSignals: DoctorProbe = async () => {
   const why = whyNoSignalScope();
   return why === undefined
-    ? { status: 'ok', description: 'nodes and clients can signal only their own descendants' }
+    ? { status: 'ok', description: 'nodes and clients cannot end your running programs' }
     : {
         status: 'warn',
         description: `nodes and clients can signal your other processes: ${why}`,

@@ -7,7 +7,7 @@
 import { type DspError, environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 
-const tools = 'unshare|nsenter|setpriv|prlimit|mount|umount|chroot|pivot_root|hostname|landlock';
+const tools = 'unshare|nsenter|setpriv|prlimit|mount|umount|chroot|pivot_root|hostname|seccomp';
 
 /** The tools' own errors, and those of the shells and the clock tracer's launcher between them. */
 const toolError = new RegExp(
