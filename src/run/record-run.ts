@@ -72,7 +72,11 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
       ? undefined
       : watchLoad(plan, checkerSpecsOf(plan), folder, options);
   await using progress = watchRun(runtime, header.originNs, options.onProgress);
-  await using program = await startClientProgram(plan, { ...options, folder, log });
+  const warn = (line: string): void => {
+    log(line);
+    options.onWarning?.(line);
+  };
+  await using program = await startClientProgram(plan, { ...options, folder, log, warn });
   const resolved = resolvePlan(plan, await definitionsIn(runtime, plan, options.definitions));
   copyScenario(folder, plan, resolved);
   const redacted = entryRedaction(plan, options.definitions);
@@ -92,10 +96,7 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
       onPrivateWrites: options.onPrivateWrites,
       coverage: options.coverage,
       storage,
-      warn(line) {
-        log(line);
-        options.onWarning?.(line);
-      },
+      warn,
     },
     record(entry) {
       hasEntries = true;

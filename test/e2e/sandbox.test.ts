@@ -14,7 +14,7 @@ import { ownProject, type OwnProject } from '../support/own-project.ts';
 
 const full = { tags: 'full' };
 const users = { 'as this user': ['env'], 'without root': asUser };
-const hasSignalScope = isAvailable('landlock', whyNoSignalScope());
+const hasSignalScope = isAvailable('signal-scope', whyNoSignalScope());
 const hasPrograms: Partial<Record<ProgramKind, boolean>> = {
   initScript: hasProgram('postgresql', installedPaths('initdb')[0] ?? 'initdb'),
   startScript: hasProgram('strace', 'strace'),
@@ -132,6 +132,13 @@ describe.runIf(hasNetworks && hasUserNamespaces()).each(Object.entries(users))('
     });
   }
 
+  test.runIf(hasSignalScope)('a node ends no other process before Linux 6.12', full, async () => {
+    const oldKernel = ['perl', join(project.folder, 'without-landlock.pl'), ...user];
+    const { exitCode, all } = await dsp(oldKernel, alone, { SYSTEM: 'node' });
+    expect(exitCode, all).toBe(0);
+    expect(harm().isEnded).toBe(false);
+  });
+
   test('a command can end the daemon of an earlier one', full, async () => {
     const endLast = '[ ! -e daemon ] || kill "$(cat daemon)" || exit';
     const startNext = 'setsid sleep 600 9>&- >/dev/null 2>&1 & echo $! >daemon';
@@ -166,18 +173,42 @@ describe.runIf(hasNetworks && hasUserNamespaces()).each(Object.entries(users))('
   });
 });
 
+/** The variables under which `mount` first runs this line of shell. */
+function withMount(line: (mount: string) => string): { PATH: string } {
+  const [mount] = installedPaths('mount');
+  mkdirSync(join(project.folder, 'bin'));
+  writeScript('bin/mount', `${line(mount!)}\nexec ${mount} "$@"`);
+  return { PATH: [join(project.folder, 'bin'), process.env['PATH']].join(delimiter) };
+}
+
+describe.runIf(hasNetworks && hasUserNamespaces())('if no private copy can be mounted', () => {
+  const refusing = (): string => `[ "$3 $6" != 'tmpfs dsp' ] || { echo 'no tmpfs' >&2; exit 1; }`;
+
+  test.for(['stand-in', 'init-script'])('%s is refused', full, async (SYSTEM) => {
+    const { exitCode, all } = await dsp(['env'], 'try', { SYSTEM, ...withMount(refusing) });
+    expect(exitCode, all).toBe(69);
+    expect(all).toContain("cannot be kept from this host's files: no tmpfs");
+    expect(harm().isChanged).toBe(false);
+  });
+
+  test('clients beside others run, and the run says so', full, async () => {
+    const variables = { SYSTEM: 'client', ...withMount(refusing) };
+    const { exitCode, all } = await dsp(['env'], sideBySide, variables);
+    expect(exitCode, all).toBe(0);
+    expect(all).toContain("the clients write to this host's real files");
+  });
+});
+
 describe.runIf(hasNetworks && hasUserNamespaces())('without attributes in a tmpfs', () => {
   test('a command still replaces a folder, and nothing is left', full, async () => {
     // Like a tmpfs before Linux 6.6, a ramfs has no extended attributes for ordinary users.
-    const [mount] = installedPaths('mount');
-    mkdirSync(join(project.folder, 'bin'));
-    const asRamfs = `[ "$3 $6" != 'tmpfs dsp' ] || exec ${mount} -n -t ramfs dsp "$7"`;
-    writeScript('bin/mount', `${asRamfs}\nexec ${mount} "$@"`);
+    const asRamfs = withMount(
+      (mount) => `[ "$3 $6" != 'tmpfs dsp' ] || exec ${mount} -n -t ramfs dsp "$7"`,
+    );
     mkdirSync(join(project.folder, 'build/old'), { recursive: true });
     const replace = 'rm -r build && mkdir -p build/locked/inner && chmod 500 build/locked';
     writeScript('put', `! mkdir once 2>/dev/null || { ${replace}; } || exit\n${putScript}`);
-    const PATH = [join(project.folder, 'bin'), process.env['PATH']].join(delimiter);
-    const { exitCode, all } = await dsp(asUser, `${commands} ./put`, { PATH });
+    const { exitCode, all } = await dsp(asUser, `${commands} ./put`, asRamfs);
     expect(exitCode, all).toBe(0);
     expect(readdirSync(join(project.folder, 'build'))).toEqual(['old']);
     expect(readdirSync(temporary(), { recursive: true }).join()).not.toContain('.views');

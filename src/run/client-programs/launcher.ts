@@ -14,6 +14,7 @@ export interface LauncherSpec extends Pick<ProcessSpec, 'command' | 'workingFold
   readonly readyTimeoutMs: number;
   /** Other clusters may run on this host at the same time. */
   readonly sharesHost?: boolean | undefined;
+  readonly warn?: ((line: string) => void) | undefined;
 }
 
 export const clientExitGraceMs = 500;

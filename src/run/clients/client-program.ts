@@ -42,6 +42,7 @@ interface Context {
   readonly log: (line: string) => void;
   readonly signal: AbortSignal;
   readonly sharesHost?: boolean;
+  readonly warn?: (line: string) => void;
 }
 
 /** The number of clients is limited, because each may need a process. */
@@ -50,7 +51,7 @@ const concurrencyMax = 250;
 /** Undefined for a system with any other `connect`, and where a command is the load. */
 export async function startClientProgram(
   plan: Plan,
-  { definitions, folder, log, signal, sharesHost }: Context,
+  { definitions, folder, log, signal, sharesHost, warn }: Context,
 ): Promise<RunningProgram | undefined> {
   const program = definitions.systems[plan.system]?.clientProgram;
   if (program === undefined || (modeNameOf(plan) === 'sweep' && commandLoadOf(plan)))
@@ -74,6 +75,7 @@ export async function startClientProgram(
       // A client of a running cluster may need the host's sockets, such as an ssh agent's.
       sharesHost: sharesHost && !plan.roles?.some(({ external }) => external),
       log,
+      warn,
     }),
   );
   await pool.start(signal);

@@ -6,6 +6,7 @@
 import { mkdirSync, mkdtempSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type Confinement, unguarded } from '../../core/host/confinement.ts';
+import { environmentError } from '../../core/errors.ts';
 import { realPath } from '../../core/host/paths.ts';
 import { isPrivileged, userNamespaceFlags } from '../../core/host/privileges.ts';
 import { hasPrivateFiles, type ProgramKind } from '../../core/host/program-kinds.ts';
@@ -70,6 +71,30 @@ export async function openViews(spec: ViewsSpec, supervisor: Supervisor): Promis
   };
 }
 
+/**
+ * For programs that can also run without views, and then get a warning. Those that were written for
+ * an image cannot: they write to paths such as /etc and /var/lib as if they owned them.
+ */
+export async function openViewsOrWarn(
+  spec: Omit<ViewsSpec, 'mayBeReadOnly'> & { readonly isForImage?: boolean },
+  supervisor: Supervisor,
+  warn: ((line: string) => void) | undefined,
+): Promise<Views | undefined> {
+  const { owner, isForImage = false } = spec;
+  const views = await openViews({ ...spec, mayBeReadOnly: isForImage }, supervisor);
+  if (typeof views !== 'string') return views;
+  if (isForImage)
+    throw environmentError(
+      `${owner} cannot be kept from this host's files: ${views}`,
+      'use --runtime docker, or dsp container',
+    );
+  warn?.(realFilesText(owner, views));
+  return undefined;
+}
+
+export const realFilesText = (owner: string, why: string): string =>
+  `${owner} write to this host's real files, because it has no private copies (${why})`;
+
 const inNewMounts = ['unshare', '--mount', ...userNamespaceFlags];
 
 /**
@@ -87,19 +112,20 @@ export interface SharedViewSpec extends Pick<ViewsSpec, 'owner' | 'real'> {
   readonly command: readonly string[];
   readonly workingFolder: string;
   readonly onFull: (error: unknown) => void;
+  readonly warn?: ((line: string) => void) | undefined;
 }
 
 /** For programs in the host's network: they share a view, if their kind has one on this host. */
 export async function confineToView(
-  { kind, sharesHost, command, workingFolder, onFull, ...spec }: SharedViewSpec,
+  { kind, sharesHost, command, workingFolder, onFull, warn, ...spec }: SharedViewSpec,
   supervisor: Supervisor,
   resources: AsyncDisposableStack,
 ): Promise<Confinement> {
   const program = { command, workingFolder, environment: process.env };
   if (!hasPrivateFiles(kind, sharesHost) || gainsPrivileges(program)) return unguarded(kind);
   const wanted = { ...spec, names: [kind], workingFolders: [workingFolder] };
-  const views = await openViews(wanted, supervisor);
-  if (typeof views === 'string') return unguarded(kind);
+  const views = await openViewsOrWarn(wanted, supervisor, warn);
+  if (views === undefined) return unguarded(kind);
   resources.use(views).full.addEventListener('abort', () => onFull(views.full.reason));
   const mounts = [...views.namespace(workingFolder), ...views.enter(kind), ...asCallingUser()];
   return { ...unguarded(kind), mounts };

@@ -5,7 +5,7 @@ import { outsideSockets } from '../../core/model/outside.ts';
 import { roleAt } from '../../core/model/roles.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { rawPathOf } from '../../store/raw-logs.ts';
-import { openViews, type Views } from '../files/views.ts';
+import { openViewsOrWarn, realFilesText, type Views } from '../files/views.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
 
 export function kindOfNode(spec: ClusterSpec, node: NodeId): ProgramKind {
@@ -32,20 +32,22 @@ export async function openNodeViews(
   spec: ClusterSpec,
   supervisor: Supervisor,
   networkPrefix: readonly string[],
+  whyNoMounts: string | undefined,
 ): Promise<Views | undefined> {
   const nodes = spec.topology.nodes.filter((node) => viewOfNode(spec, node) !== undefined);
   if (nodes.length === 0) return undefined;
-  const views = await openViews(
+  const owner = 'the nodes';
+  if (whyNoMounts !== undefined) return void spec.warn?.(realFilesText(owner, whyNoMounts));
+  return openViewsOrWarn(
     {
-      owner: 'the nodes',
+      owner,
       names: [...new Set(nodes.map((node) => viewOfNode(spec, node)!))],
       workingFolders: nodes.map((node) => roleAt(spec, node).workingFolder ?? '.'),
       real: [spec.runFolder, rawPathOf(spec.runFolder), ...outsideSockets(spec.system.outside)],
       outer: networkPrefix,
-      // A stand-in still has its volumes, and a copy of its working folder.
-      mayBeReadOnly: nodes.some((node) => kindOfNode(spec, node) === 'imageStandIn'),
+      isForImage: nodes.some((node) => kindOfNode(spec, node) === 'imageStandIn'),
     },
     supervisor,
+    spec.warn,
   );
-  return typeof views === 'string' ? undefined : views;
 }

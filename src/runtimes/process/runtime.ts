@@ -272,9 +272,10 @@ async function openStorage(
 ): Promise<Storage> {
   const diskOf = (node: NodeId): string => dataFolderOf(spec, node);
   const whyNoMounts = whyNoMountsFor(spec);
-  const mayHaveViews = startsServers(spec) && whyNoMounts === undefined;
   const views = resources.use(
-    mayHaveViews ? await openNodeViews(spec, supervisor, toxiproxyIn) : undefined,
+    startsServers(spec)
+      ? await openNodeViews(spec, supervisor, toxiproxyIn, whyNoMounts)
+      : undefined,
   );
   resources.defer(async () => {
     if (await views?.check()) spec.onPrivateWrites?.();

@@ -58,6 +58,7 @@ async function openBackend(
       workingFolder: '.',
       real: [runFolder],
       onFull: (error) => full.abort(error),
+      warn: spec.warn,
     },
     supervisor,
     resources,

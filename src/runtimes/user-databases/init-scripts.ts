@@ -12,7 +12,7 @@ import { usageError } from '../../core/errors.ts';
 import { outsideSockets } from '../../core/model/outside.ts';
 import type { Confine } from '../../core/seams/role.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
-import { openViews } from '../files/views.ts';
+import { openViewsOrWarn } from '../files/views.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
 import { envFilesIn } from './env-files.ts';
 import { hidingSockets } from './host-sockets.ts';
@@ -52,9 +52,9 @@ async function viewFor(
 ): Promise<readonly string[]> {
   const owner = 'the init scripts';
   const real = [...folders, ...outsideSockets(system.outside)];
+  const wanted = { owner, names: [owner], workingFolders: ['.'], real, isForImage: true };
+  const views = (await openViewsOrWarn(wanted, supervisor, undefined))!;
   // Nothing watches the limit, because a script that fails is an error and never a verdict.
-  const views = await openViews({ owner, names: [owner], workingFolders: ['.'], real }, supervisor);
-  if (typeof views === 'string') return [];
   views[Symbol.dispose]();
   return [...views.namespace(), ...views.enter(owner)];
 }
