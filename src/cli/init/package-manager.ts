@@ -188,7 +188,9 @@ const yarnFromNpm = (name: string, version: string): string => `${fromNpm(name, 
 
 /**
  * The pnpm version for a lock file's format: pnpm 7 for format 5, 8 for format 6, and otherwise 10.
- * With `--frozen-lockfile`, pnpm refuses an older format than its own.
+ * With `--frozen-lockfile`, pnpm refuses an older format than its own. pnpm 9 to 12 all write
+ * format 9, but 12 fails on projects of 9 and 10 that have `pnpm.overrides` in package.json, or a
+ * dependency with an unapproved build script. pnpm 10 installs those, and reads `allowBuilds` too.
  */
 const pnpmVersionFor = (lock: string): string =>
   ({ 5: '7', 6: '8' })[/^lockfileVersion: '?(\d+)/m.exec(lock)?.[1] ?? ''] ?? '10';
