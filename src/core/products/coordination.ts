@@ -87,6 +87,17 @@ export const etcd: Product = {
   ],
 };
 
+const zookeeperProperties = (
+  values: Readonly<Record<string, readonly string[]>>,
+  unless?: RegExp,
+): SourcedSetting[] =>
+  variedSettings(
+    'https://zookeeper.apache.org/doc/current/zookeeperAdmin.html#sc_advancedConfiguration',
+    (name) => `JAVA_TOOL_OPTIONS+=-Dzookeeper.${name}={}`,
+    values,
+    { unless },
+  );
+
 export const zookeeper: Product = {
   title: 'ZooKeeper',
   repositories: ['apache/zookeeper'],
@@ -95,16 +106,11 @@ export const zookeeper: Product = {
   programs: String.raw`zkServer\.sh zookeeper-server-start(\.sh)?`,
   variables: /^(ZOO_MY_ID|ZOO_SERVERS|ZOOKEEPER_SERVER_ID)$/,
   logs: 'zookeeper',
-  varied: variedSettings(
-    'https://zookeeper.apache.org/doc/current/zookeeperAdmin.html#sc_advancedConfiguration',
-    (name) => `JAVA_TOOL_OPTIONS+=-Dzookeeper.${name}={}`,
-    {
-      snapCount: ['20'],
-      preAllocSize: ['16'],
-      maxBatchSize: ['1'],
-      globalOutstandingLimit: ['10'],
-    },
-  ),
+  varied: [
+    // Only Bitnami's image has this variable. It writes both into zoo.cfg, which takes precedence.
+    ...zookeeperProperties({ snapCount: ['20'], preAllocSize: ['16'] }, /^ZOO_SERVER_ID=/m),
+    ...zookeeperProperties({ maxBatchSize: ['1'], globalOutstandingLimit: ['10'] }),
+  ],
   port: 2181,
   portSetting: /^(?:ZOOKEEPER_CLIENT_PORT|ZOO_PORT(?:_NUMBER)?|clientPort)=(\d+)/m,
   servers: {

@@ -103,6 +103,11 @@ const ndbCluster: Variant = {
       source: 'https://dev.mysql.com/doc/en/mysql-cluster-limitations-transactions.html',
       remark: 'NDB has no other level.',
     },
+    {
+      promise: { durability: 'minority-kill' },
+      source: 'https://dev.mysql.com/doc/ndbapi/en/overview-ndb-record-structure.html',
+      remark: 'It commits in memory, so a crash of all data nodes loses the latest commits.',
+    },
   ],
 };
 

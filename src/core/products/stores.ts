@@ -127,6 +127,7 @@ export const minio: Product = {
     {
       promise: { reads: 'read-after-write' },
       source: 'https://github.com/minio/minio/blob/master/docs/distributed/README.md',
+      remark: 'On file systems such as XFS, ZFS or Btrfs, but not on ext4.',
     },
   ],
 };

@@ -150,6 +150,7 @@ describe('settings', () => {
     ["durability: 'none'", patroni("fsync: 'off'\n")],
     ["durability: 'none'", started('hashicorp/consul', 'agent -dev')],
     ["durability: 'power-loss'", started('hashicorp/consul', 'agent -server -node dev')],
+    ["durability: 'minority-kill'", started('mysql', 'mysqld --ndbcluster')],
     ["durability: 'none'", started('mongo:4.4', 'mongod --replSet a')],
     ["durability: 'power-loss'", started('mongo:8', 'mongod --replSet a')],
     ["durability: 'power-loss'", configured('rabbitmq', 'a.conf', 'default_queue_type = quorum')],

@@ -29,6 +29,15 @@ test.for<[string, Files, string[]]>([
   expect(passesOf(files)).toEqual(passes);
 });
 
+test.for<[string, string, boolean]>([
+  ['zookeeper:3.9', 'ZOO_MY_ID', true],
+  ['bitnami/zookeeper:3.9', 'ZOO_SERVER_ID', false],
+])('%s, with %s, gets snapCount as a property: %s', ([image, variable, isDrafted]) => {
+  const passes = passesOf(nodes(image, `environment: { ${variable}: '#' }`)).join();
+  expect(passes).toContain('maxBatchSize');
+  expect(passes.includes('snapCount')).toBe(isDrafted);
+});
+
 test.for<[string, boolean, Files]>([
   ['an official image', true, nodes('postgres:18')],
   ['another image', false, nodes('bitnami/postgresql:17')],
