@@ -5,7 +5,6 @@ import type { LoadedClient, Server } from './stock-client.ts';
 
 const unknown: SettingCheck = { outcome: 'unknown' };
 
-/** One server that ignores it decides. One that cannot say, such as a Sentinel, does not count. */
 export async function checkSetting(
   client: LoadedClient,
   servers: readonly Server[],
@@ -21,7 +20,12 @@ export async function checkSetting(
       return { check: unknown };
     }
   });
+  return combinedCheck(checks.map(({ check }) => check));
+}
+
+/** One server that ignores it decides. One that cannot say, such as a Sentinel, does not count. */
+export function combinedCheck(checks: readonly SettingCheck[]): SettingCheck {
   const first = (wanted: SettingCheck['outcome']): SettingCheck | undefined =>
-    checks.find(({ check }) => check.outcome === wanted)?.check;
+    checks.find(({ outcome }) => outcome === wanted);
   return first('ignored') ?? first('applied') ?? unknown;
 }

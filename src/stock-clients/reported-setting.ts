@@ -17,6 +17,15 @@ export function checkReported(
   return { outcome: 'ignored', evidence: `${node} reports ${name} as ${reported}` };
 }
 
+/** What `report` captures in the first line that it matches. */
+export function loggedValue(log: Iterable<string>, report: RegExp): string | undefined {
+  for (const line of log) {
+    const value = report.exec(line)?.[1];
+    if (value !== undefined) return value;
+  }
+  return undefined;
+}
+
 interface ParsedValue {
   /** Only values of one kind can be compared. That of a number includes its unit. */
   readonly kind: string;

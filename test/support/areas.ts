@@ -6,7 +6,11 @@ const below = (folders: string): string => `{${folders.split(' ').join(',')}}/**
 
 /** A file belongs to the first area that matches it. CONTRIBUTING.md lists their source folders. */
 const areas: Readonly<Record<string, readonly string[]>> = {
-  drivers: [e2e('*drivers* *versions* *sdks* examples postgresql redis-sentinel stock-clients')],
+  drivers: [
+    e2e(
+      '*drivers* *versions* *sdks* examples logged-settings postgresql redis-sentinel stock-clients',
+    ),
+  ],
   products: ['test/e2e/products.test.ts'],
   promises: ['test/{e2e/,}promise-*.test.ts'],
   verdicts: ['test/{e2e/,}{scoreboard*,more-steps*}.test.ts'],

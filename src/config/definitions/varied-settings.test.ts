@@ -61,6 +61,12 @@ test('a setting is read back by the name that the server gets', () => {
   expect(made({}).passedAs).toMatchObject({ batch: 'batch', cache: 'CACHE' });
 });
 
+test("without a stock client, only MongoDB's parameters are read back", () => {
+  const syncdelay = { values: ['1'], pass: '--setParameter syncdelay={}' };
+  expect(made({ varied: { syncdelay } }).checkSetting).toBeDefined();
+  expect(made({}).checkSetting).toBeUndefined();
+});
+
 test.each([{ pass: '--batch' }, { pass: 'batch {}' }, { pass: '--a {}', values: [1] }, {}])(
   'the setting %j is an error of the configuration',
   (wrong) => {

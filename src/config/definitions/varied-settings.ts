@@ -3,6 +3,10 @@ import { usageError } from '../../core/errors.ts';
 import type { ContainerSettings, Program, Role, RoleNode } from '../../core/seams/role.ts';
 import type { System } from '../../core/seams/system.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
+import {
+  checkMongodbParameter,
+  passesMongodbParameter,
+} from '../../stock-clients/mongodb-parameters.ts';
 import type { SystemDefinition, VariedSetting } from './define-system.ts';
 
 const placeholder = '{}';
@@ -26,7 +30,9 @@ export function withVariedSettings(system: System, varied: SystemDefinition['var
     ([name, { pass }]) => [name, `passed to the servers as ${pass}`] as const,
   );
   const { compose } = system;
+  const isMongodb = passed.some(([, { pass }]) => passesMongodbParameter(pass));
   return {
+    ...(isMongodb && { checkSetting: checkMongodbParameter }),
     ...system,
     varied: Object.fromEntries(values),
     passedAs: Object.fromEntries(passed.map(([name, { pass }]) => [name, nameIn(pass)])),

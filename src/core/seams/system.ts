@@ -218,7 +218,7 @@ export interface System<Opened extends Session = Session> extends EventSources {
   setUp?(nodes: NodeAddresses, context: SetUpContext): Promise<void>;
   /** A stock client's own set-up, which follows `setUp`. It retries, and words its own errors. */
   setUpClient?(nodes: NodeAddresses, readyTimeoutMs: number, signal: AbortSignal): Promise<void>;
-  /** Whether the nodes that serve clients have applied a setting. Only stock clients have this. */
+  /** Whether the nodes that serve clients have applied a setting. Only for known products. */
   checkSetting?(
     nodes: NodeAddresses,
     setting: PassedSetting,

@@ -18,6 +18,7 @@ import type {
   StockSession,
 } from '../stock-client.ts';
 import { openZooKeeper } from './connection.ts';
+import { checkZooKeeperProperty } from './properties.ts';
 import { readStateDigest } from './state-digest.ts';
 import { askSrvr } from './status.ts';
 
@@ -31,7 +32,13 @@ export const zookeeperClient: StockClient = {
     },
   },
   reportsOnlyItself: true,
-  load: () => ({ setUp, status, connect: openSession }),
+  checksSettings: true,
+  load: () => ({
+    setUp,
+    status,
+    connect: openSession,
+    checkSetting: ({ node }, setting, { log }) => checkZooKeeperProperty(node, setting, log),
+  }),
 };
 
 const root = '/dsp';
