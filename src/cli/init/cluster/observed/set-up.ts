@@ -116,7 +116,35 @@ function hasGeneratedId(command: ProgramRun, start: ObservedStart, files: Observ
     ...sources.flatMap(({ words }) => words),
     ...[...pathsOf(sources, 'read').difference(ofServers)].map((path) => files.text(path)),
   ];
-  return ids.some((id) => !known.some((text) => text.includes(id)));
+  return ids.some(
+    (id) => !known.some((text) => text.includes(id)) && mayBeFromServer(id, command, start),
+  );
+}
+
+/** Of a longer output, the trace may have only the end. */
+const outputLengthMax = 2 ** 12;
+
+/**
+ * What the script has computed by itself, such as an encoded password, still works when it is
+ * repeated. It can learn a server's id only from a response, a file or the server's output.
+ */
+function mayBeFromServer(
+  id: string,
+  command: ProgramRun,
+  { runs, servers }: ObservedStart,
+): boolean {
+  const members = servers.flatMap(({ family }) => family);
+  if (members.some(({ output }) => output.includes(id))) return true;
+  const hasId = ({ output }: ProgramRun): boolean =>
+    output.length > outputLengthMax ||
+    (output.match(/[\w+/-]{12,}/g) ?? []).some((word) => /\d/.test(word));
+  const gotResponse = (run: ProgramRun): boolean =>
+    servers.some((server) => hasCalled(run, server)) && hasId(run);
+  const readGenerated = (run: ProgramRun): boolean =>
+    runs.some((other) => other !== run && !other.written.isDisjointFrom(run.read));
+  return runs
+    .filter((run) => run.startedAt < command.startedAt && !members.includes(run))
+    .some((run) => gotResponse(run) || readGenerated(run));
 }
 
 /** If this is wrong, the draft keeps the servers' data instead, which is always safe. */
