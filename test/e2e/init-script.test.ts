@@ -137,6 +137,37 @@ describe.runIf(hasNetworks && hasProgram('strace', 'strace'))('dsp init with a s
     },
   );
 
+  test(
+    'an argument, a short value and a path of the home folder stay out of git',
+    full,
+    async () => {
+      const folder = newCopy();
+      const script = `printf '\\0%s' "$PWD/server.mjs" >paths.bin
+      API_TOKEN=$1 CODE=$PIN NODE_OPTIONS='-r ./paths.cjs' ./dev-cluster.sh
+      node admin.mjs 8001 /key "$(echo "$1" | sha1sum | cut -c-40)"`;
+      project.write(`store-${copies}/up.sh`, script);
+      project.write(
+        `store-${copies}/paths.cjs`,
+        `const fs = require('fs');
+        if (process.argv[1].endsWith('server.mjs'))
+          fs.statSync(fs.readFileSync('paths.bin', 'utf8').slice(1));`,
+      );
+      const prefix = [...withoutToken, `HOME=${project.folder}`, 'PIN=q7z'];
+      const { exitCode, all } = await dsp(folder, ['init', '--', 'sh', 'up.sh', 'hunter2'], prefix);
+      expect(exitCode, all).toBe(0);
+      const committed = textOfFiles(folder, '{dsp.config.mts,dsp-files/**}');
+      expect(committed).toContain("folderAlias: { file: 'dsp-private/folder-alias' }");
+      // The hash is no id of a server, so the set-up is repeated.
+      expect(committed).toContain('localJob(');
+      expect(committed).not.toMatch(/hunter2|q7z|[\da-f]{40}/);
+      expect(committed).not.toContain(project.folder);
+      const config = join(`store-${copies}`, 'dsp.config.mts');
+      project.write(config, textOfFiles(project.folder, config).replaceAll('/FILL-IN/', '/kv/'));
+      renameSync(folder, `${folder}-moved`);
+      await expectToRun(`${folder}-moved`, prefix);
+    },
+  );
+
   test('a configuration with a secret in a path stays out of git', full, async () => {
     const listen = `node -e "require('net').createServer().listen(8001); fs.writeFileSync('db', '')"`;
     const script = `d=$(echo $API_TOKEN | sha1sum | head -c 12); mkdir $d; cd $d; ${listen} &`;

@@ -1,5 +1,5 @@
 /** The mounts that give a command of `localCluster()` or `localJob()` its files and folders. */
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
@@ -7,7 +7,7 @@ import { is, isNonEmptyString } from '../../config/definitions/check-definition.
 import { usageError } from '../../core/errors.ts';
 import { homeFolder } from '../../core/host/home.ts';
 import { isWithin } from '../../core/host/paths.ts';
-import type { SecretSource } from '../../core/model/secret-source.ts';
+import { type SecretSource, valueOfFile } from '../../core/model/secret-source.ts';
 import type { HostMount } from '../../core/seams/role.ts';
 
 export interface LocalOptions {
@@ -20,8 +20,11 @@ export interface LocalOptions {
    * dsp's shell, a `variable` in a `file` such as `.env`, or the text of a `file` [none].
    */
   readonly secrets?: Readonly<Record<string, SecretSource>>;
-  /** Another path at which they find `folder`, for files that name it so [none]. */
-  readonly folderAlias?: string;
+  /**
+   * Another path at which they find `folder`, for files that name it so, or a `file` that has this
+   * path [none].
+   */
+  readonly folderAlias?: string | { readonly file: string };
 }
 
 export const pathsSchema = z.record(z.string(), is('a path', isNonEmptyString)).optional();
@@ -62,8 +65,9 @@ export const privateFolderMounts = (folders: readonly string[], folder: string):
 export function withAlias(
   mounts: readonly HostMount[],
   folder: string,
-  alias: string | undefined,
+  option: LocalOptions['folderAlias'],
 ): readonly HostMount[] {
+  const alias = typeof option === 'object' ? aliasIn(option.file, folder) : option;
   if (alias === undefined || resolve(alias) === folder) return mounts;
   const project: HostMount = { content: 'copy', source: folder, paths: [folder], isShared: false };
   const aliasesOf = (path: string): string[] =>
@@ -73,4 +77,10 @@ export function withAlias(
     paths: [...mount.paths.flatMap(aliasesOf), ...mount.paths],
   });
   return [project, ...mounts].map(aliased);
+}
+
+function aliasIn(file: string, folder: string): string {
+  const path = pathIn(folder, file);
+  if (!existsSync(path)) throw usageError(`folderAlias: there is no file ${file}`);
+  return valueOfFile(readFileSync(path, 'utf8'));
 }

@@ -34,6 +34,7 @@ export function hostFilesOf(script: ObservedScript, repository: string): HostFil
     .map((folder) => join(folder, '../lib'));
   const isOfSystem = (path: string): boolean =>
     systemFolder.test(path) &&
+    !isEnvFile(path) &&
     !isWithin(path, repository) &&
     (home === '/' || !isWithin(path, home)) &&
     (statsOf(path)!.mode & 0o004) !== 0;

@@ -1,10 +1,11 @@
 /**
  * Decides by where a text came from whether a draft may have it (ADR 57).
  *
- * The *private sources* of a script are the variables of the shell that its programs name, and the
- * files that it read and that are neither committed nor installed. A value of theirs that appears
- * unchanged is found, so that the draft can read it from there again. But the script may have made
- * anything of a source. So once it has one, all other text must be traced to a public origin.
+ * The *private sources* of a script are the variables of the shell that it takes, the arguments
+ * that no public text has, and the files that it read and that are neither committed nor installed.
+ * A value of theirs that appears unchanged is found, so that the draft can read it from there again.
+ * But the script may have made anything of a source. So once it has one, all other text must be
+ * traced to a public origin.
  */
 import { readFileSync, statSync } from 'node:fs';
 import { hostname } from 'node:os';
@@ -12,12 +13,21 @@ import { basename } from 'node:path';
 import { repositoryOf } from '../../core/host/git.ts';
 import type { ObservedScript } from '../../core/model/observed-start.ts';
 import { commandLine } from '../../core/text/shell-quoting.ts';
-import { mayBeSecretVariable } from '../server-command.ts';
 import { isSearchable, looksRandom } from '../values.ts';
 import { DraftRedactor } from './draft-redactor.ts';
 import { hostFilesOf } from './host-files.ts';
-import { isStructural, type PrivateValue, shellValuesOf, valuesOfFile } from './private-values.ts';
+import {
+  isOrdinary,
+  isShort,
+  isTyped,
+  type PrivateValue,
+  shellValuesOf,
+  valuesOfFile,
+  wholeWord,
+} from './private-values.ts';
 import { PublicText } from './public-text.ts';
+import { typedValuesOf } from './typed-values.ts';
+import { takenVariables } from './variable-use.ts';
 
 const hidden = '[secret]';
 const fileBytesMax = 2 ** 28;
@@ -25,7 +35,7 @@ const fileBytesMax = 2 ** 28;
 export class Origins {
   /** The top folder of the project. */
   readonly repository: string;
-  /** The private sources: paths, and variables as `$NAME`. */
+  /** The private sources: paths, variables as `$NAME`, and `an argument`. */
   readonly sources: readonly string[];
   readonly #files: ReadonlyMap<string, Buffer>;
   /** Those that could be secret, whether or not the project's text has them too. */
@@ -51,21 +61,37 @@ export class Origins {
 
     const ofFiles = [...this.#files].flatMap(([path, content]) => valuesOfFile(path, content));
     const all = [...ofFiles, ...shellValuesOf(script)];
-    this.#values = all.filter(({ value }) => !isStructural(value, script));
-    const scripts = [committed, ...command, ...privateText];
-    const taken = this.#values.filter(
-      (each) => each.file !== undefined || isTaken(each, script, scripts, installed),
+    const publicText = [committed, ...files.committed].join('\n');
+    this.#values = all.filter(({ value }) => !isOrdinary(value, script, publicText));
+    const variables = takenVariables(
+      this.#values.filter(({ file }) => file === undefined),
+      script,
+      [committed, ...command, ...privateText],
+      installed,
     );
-    const variables = taken.filter(({ file }) => file === undefined);
-    this.sources = [...files.private, ...variables.map(({ variable }) => `$${variable}`)];
-    // A program may also list its variables, or compute a name.
-    this.#searched = this.#values
+    const taken = this.#values.filter(
+      (each) => each.file !== undefined || variables.includes(each),
+    );
+    // An installed program may also list its variables, or compute a name.
+    const stored = this.#values
       .filter((each) => taken.includes(each) || isSearchable(each.value))
-      .filter(({ value }) => !committed.includes(value))
-      .toSorted((a, b) => b.value.length - a.value.length);
+      .filter(({ value }) => isShort(value) || !committed.includes(value))
+      .toSorted(longestFirst);
+    const typed = typedValuesOf(script, {
+      repository: this.repository,
+      wasRead: (text) =>
+        publicText.includes(text) || installed().some((bytes) => bytes.includes(text)),
+      restOf: (word) => splitAt(stored, word).filter((part) => typeof part === 'string'),
+    }).map((value) => ({ value }));
+    this.#searched = [...stored, ...typed].toSorted(longestFirst);
+    this.sources = [
+      ...files.private,
+      ...variables.map(({ variable }) => `$${variable}`),
+      ...(typed.length > 0 ? ['an argument'] : []),
+    ];
 
     this.#redactor = new DraftRedactor(folder);
-    for (const { value } of this.#searched) this.#redactor.secrets.addSecret(value);
+    for (const { value } of stored) this.#redactor.secrets.addSecret(value);
     this.#redactor.secrets.learn(command.join(' '));
     const project = [
       committed,
@@ -80,22 +106,13 @@ export class Origins {
       folder,
       project: project.join('\n'),
       installed,
-      private: [...privateText, ...taken.map(({ value }) => value)].join('\n'),
+      private: [...privateText, ...[...taken, ...typed].map(({ value }) => value)].join('\n'),
     });
   }
 
   /** Splits the text at the private values in it. */
   split(text: string): (string | PrivateValue)[] {
-    for (const each of this.#searched) {
-      if (!text.includes(each.value)) continue;
-      // A plain word may be a part of another by chance.
-      const parts = isSearchable(each.value)
-        ? text.split(each.value)
-        : text.split(new RegExp(`(?<![A-Za-z\\d])${RegExp.escape(each.value)}(?![A-Za-z\\d])`));
-      if (parts.length > 1)
-        return parts.flatMap((part) => this.split(part).concat(each)).slice(0, -1);
-    }
-    return [text];
+    return splitAt(this.#searched, text);
   }
 
   /** The private source that has this variable with this value, if any. */
@@ -126,9 +143,19 @@ export class Origins {
     return true;
   }
 
-  /** For a message, where an ordinary word stays readable even if it cannot be traced. */
-  masked(line: string): string {
+  /** For a comment in a draft. */
+  maskedForFile(line: string): string {
     const parts = this.split(line).map((part) => (typeof part === 'string' ? part : hidden));
+    return this.masked(parts.join(''));
+  }
+
+  /**
+   * For a message, where an ordinary word stays readable even if it cannot be traced. So does an
+   * unknown argument, which may be the typing error that the message is about.
+   */
+  masked(line: string): string {
+    const stored = this.#searched.filter((each) => !isTyped(each));
+    const parts = splitAt(stored, line).map((part) => (typeof part === 'string' ? part : hidden));
     const redacted = this.#redactor.secrets.text(parts.join(''));
     if (this.sources.length === 0) return redacted;
     return redacted.replaceAll(/[\w+/-]{7,}=*/g, (word) =>
@@ -146,35 +173,17 @@ export class Origins {
   }
 }
 
-/** No trace shows that a program reads a variable. But to read one, it must have the name. */
-function isTaken(
-  { variable, value }: PrivateValue,
-  { runs, command }: ObservedScript,
-  scripts: readonly string[],
-  installed: () => readonly Buffer[],
-): boolean {
-  const name = patternForName(variable!);
-  const listsAll = runs.some(
-    ({ program, words }) =>
-      /\/(print)?env$/.test(program) && words.slice(1).every((word) => word.startsWith('-')),
-  );
-  return (
-    listsAll ||
-    mayBeSecretVariable(variable!, value) ||
-    scripts.some((text) => name.test(text)) ||
-    (isSearchable(value) && command.some((word) => word.includes(value))) ||
-    (isSearchable(value) && installed().some((bytes) => bytes.includes(variable!)))
-  );
-}
+const longestFirst = (a: PrivateValue, b: PrivateValue): number => b.value.length - a.value.length;
 
-/** Also matches the part from which a name is computed, as `${app}_URL` or `APP_$name`. */
-function patternForName(name: string): RegExp {
-  const parts = Array.from(name.matchAll(/(?<=.)_(?=.)/g), ({ index }) => [
-    name.slice(0, index + 1),
-    name.slice(index),
-  ]);
-  const forms = [name, ...parts.flat()].map((form) => RegExp.escape(form));
-  return new RegExp(String.raw`\b(${forms.join('|')})\b`);
+function splitAt(values: readonly PrivateValue[], text: string): (string | PrivateValue)[] {
+  for (const each of values) {
+    if (!text.includes(each.value)) continue;
+    // A plain word may be a part of another by chance.
+    const parts = text.split(isSearchable(each.value) ? each.value : wholeWord(each.value));
+    if (parts.length > 1)
+      return parts.flatMap((part) => splitAt(values, part).concat(each)).slice(0, -1);
+  }
+  return [text];
 }
 
 function contentOf(path: string): Buffer {

@@ -1,7 +1,7 @@
 /** Lists the values that a script can have taken from the shell and from private files. */
 import { isUtf8 } from 'node:buffer';
 import { existsSync } from 'node:fs';
-import { delimiter, isAbsolute, resolve } from 'node:path';
+import { basename, delimiter, isAbsolute, resolve } from 'node:path';
 import { repositoryOf, unignoredFilesWith } from '../../core/host/git.ts';
 import type { ObservedScript } from '../../core/model/observed-start.ts';
 import { type SecretSource, valueOfFile, variablesOfFile } from '../../core/model/secret-source.ts';
@@ -11,6 +11,10 @@ import { isSearchable } from '../values.ts';
 export interface PrivateValue extends SecretSource {
   readonly value: string;
 }
+
+/** An argument after `--` has no source from which it could be read again. */
+export const isTyped = ({ file, variable }: PrivateValue): boolean =>
+  file === undefined && variable === undefined;
 
 /** What describes a session. A name that is missing here only keeps more out of git. */
 const ofSession =
@@ -54,12 +58,35 @@ export function valuesOfFile(file: string, content: Buffer): PrivateValue[] {
   ];
 }
 
-/** Switches and small numbers hide nothing, and a draft cannot do without its ports and paths. */
-export function isStructural(value: string, { servers, folder, root }: ObservedScript): boolean {
-  if (/^(.{0,3}|true|false|localhost|(127|0)(\.\d+){3})$/is.test(value)) return true;
+/** Any large text has a short value as a part of some word. */
+export const isShort = (value: string): boolean => value.length <= 3;
+
+export const wholeWord = (value: string): RegExp =>
+  new RegExp(`(?<![A-Za-z\\d])${RegExp.escape(value)}(?![A-Za-z\\d])`);
+
+/** Whether a value of a private source hides nothing, as `dev` beside a file `dev.conf`. */
+export const isOrdinary = (value: string, script: ObservedScript, publicText: string): boolean =>
+  isStructural(value, script) ||
+  (isShort(value) && (wholeWord(value).test(publicText) || namesPath(value, script)));
+
+/** Switches and counters hide nothing, and a draft cannot do without its ports and paths. */
+export function isStructural(value: string, script: ObservedScript): boolean {
+  const { servers } = script;
+  if (/^(.?|true|false|yes|no|on|off|localhost|(127|0)(\.\d+){3})$/is.test(value)) return true;
   if (servers.some(({ ports }) => ports.some(({ port }) => String(port) === value))) return true;
-  const exists = (path: string): boolean => existsSync(root + resolve(folder, path));
+  const exists = (path: string): boolean => existsFor(path, script);
   const paths = value.split(delimiter);
   if (paths.every((path) => isAbsolute(path)) && paths.some(exists)) return true;
   return (value.includes('/') || !isSearchable(value)) && exists(value);
+}
+
+export const existsFor = (path: string, { root, folder }: ObservedScript): boolean =>
+  existsSync(root + resolve(folder, path));
+
+/** Whether the script has named a folder or a file after the value. */
+export function namesPath(value: string, { runs }: ObservedScript): boolean {
+  const word = wholeWord(value);
+  return runs.some(({ madeFolders, written }) =>
+    [...madeFolders, ...written].some((path) => word.test(basename(path))),
+  );
 }

@@ -28,12 +28,14 @@ export class PublicText {
   readonly #corpus: Corpus;
   readonly #projectWords: ReadonlySet<string>;
   readonly #private: string;
+  readonly #privateWords: ReadonlySet<string>;
   readonly #traced = new Map<string, boolean>();
 
   constructor(corpus: Corpus) {
     this.#corpus = corpus;
     this.#projectWords = new Set(corpus.project.match(wordPattern));
     this.#private = corpus.private.toLowerCase();
+    this.#privateWords = new Set(this.#private.match(wordPattern));
   }
 
   explains(text: string): boolean {
@@ -55,15 +57,22 @@ export class PublicText {
   }
 
   #trace(word: string): boolean {
-    if (/^\d{1,3}$/.test(word) || localAddress.test(word) || this.#isOfProject(word)) return true;
-    // A password may be an ordinary word, which some library has too.
-    if (word.length >= partLengthMin && this.#private.includes(word.toLowerCase())) return false;
+    if (/^\d$/.test(word) || localAddress.test(word) || this.#isOfProject(word)) return true;
+    // A password may be a small number, or an ordinary word that some library has too.
+    if (this.#isOfPrivateSource(word.toLowerCase())) return false;
+    if (/^\d{1,3}$/.test(word)) return true;
     // A loop makes `node1` of `node$n`, `7004` of `700$n`, and `5s` of `${n}s`.
     const stems = [/\d$/, /\d\d$/, /^\d{1,3}/].map((counter) => word.replace(counter, ''));
     if (stems.some((stem) => this.#isOfProject(stem))) return true;
     // A launcher has the names of the settings that it writes.
     const name = /^([A-Za-z]{3,})\d?$/.exec(word)?.[1];
     return name !== undefined && this.#corpus.installed().some((bytes) => bytes.includes(name));
+  }
+
+  #isOfPrivateSource(word: string): boolean {
+    return word.length < partLengthMin
+      ? word.length > 1 && this.#privateWords.has(word)
+      : this.#private.includes(word);
   }
 
   #isOfProject(word: string): boolean {

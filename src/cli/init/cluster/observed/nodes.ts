@@ -141,10 +141,10 @@ function optionsOf(role: ObservedRole, analysis: Analysis): Fields {
 
 function commonOptions(
   variables: ReadonlyMap<string, string>,
-  { start, saved, references }: Analysis,
+  { saved, references }: Analysis,
 ): Map<string, Literal> {
   const options = new Map<string, Literal>([['folder', new RawCode(projectPathCode('.'))]]);
-  if (saved.needsAlias) options.set('folderAlias', start.folder);
+  if (saved.needsAlias) options.set('folderAlias', saved.alias());
   if (variables.size > 0) options.set('environment', variables);
   if (references.secrets.size > 0) options.set('secrets', new RawCode('secretSources'));
   return options;
@@ -190,7 +190,7 @@ const resultsMax = 5;
 
 function obstacleLines({ setUp: { obstacle }, origins }: Analysis, hasData: boolean): string[] {
   if (obstacle === undefined) return [];
-  const reason = `// The set-up cannot be repeated: ${commentText(origins.masked(obstacle))}.`;
+  const reason = `// The set-up cannot be repeated: ${commentText(origins.maskedForFile(obstacle))}.`;
   return hasData
     ? [
         reason,

@@ -9,7 +9,9 @@ import { DraftRedactor } from '../../../../redaction/drafts/draft-redactor.ts';
 import { Origins } from '../../../../redaction/drafts/origins.ts';
 import { logOf, sampleTrace } from '../../../../runtimes/observation/trace.fixture.ts';
 import { commandText } from './command-text.ts';
+import { ObservedFiles } from './files.ts';
 import { References } from './references.ts';
+import { SavedFiles } from './saved-files.ts';
 
 const home = realpathSync(mkdtempSync(join(tmpdir(), 'dsp-home-')));
 const folder = join(home, 'kv');
@@ -21,7 +23,14 @@ const files = {
   'kv/up.sh': 'kv --mode fast --key $COLOUR ${app}_REGION tools shared-4-all',
   'kv/local.env': "export WORD='made up'\nMODE=fast\n",
   'kv/.env': 'ADMIN_PASSWORD=shared-4-all\nUSER_PASSWORD=only-4-me\n',
-  'kv/node_modules/tool/index.js': '',
+  'kv/node_modules/tool/index.js': 'replicaset',
+  'kv/README.md': 'Run ./up.sh staging.',
+  'kv/local.pins': 'PIN=471\nCODE=x7\nNODES=3\nTLS=off\nTOOL=kv\n',
+  'kv/list.py': 'for name, value in os.environ.items(): print(value[::-1])',
+  'kv/list.sh': 'export -p | rev',
+  'kv/list.js': 'hash(JSON.stringify(process.env))',
+  'kv/pass.js': 'spawn(kv, { env: { ...process.env } }); "A" in process.env',
+  'kv/pass.sh': 'set -e; export A=1; case $1 in (get) ;; set) ;; esac',
 };
 for (const [path, text] of Object.entries(files)) {
   mkdirSync(dirname(join(home, path)), { recursive: true });
@@ -34,12 +43,16 @@ afterAll(() => rmSync(home, { recursive: true }));
 const template = logOf([sampleTrace]).runs[0]!;
 
 /** For a script that has read these files, besides its own text. */
-function contextOf(read: readonly string[], shell: Record<string, string> = {}) {
+function contextOf(
+  read: readonly string[],
+  shell: Record<string, string> = {},
+  command = ['./up.sh'],
+) {
   for (const [name, value] of Object.entries(shell)) vi.stubEnv(name, value);
   const start: ObservedStart = {
     folder,
     root: '',
-    command: ['./up.sh'],
+    command,
     environment: new Map(Object.entries({ PATH: '/bin', ...shell })),
     originals: new Set(['kv/up.sh', ...read].map((path) => join(home, path))),
     runs: [],
@@ -88,6 +101,65 @@ describe.runIf(hasProgram('git', 'git'))('the origin of a value', () => {
     expect(closed.references.template(key).isPublic).toBe(false);
     expect(closed.origins.isPublicData(data)).toBe(false);
     expect(closed.origins.masked(`cannot use ${key}`)).toBe('cannot use --key=[secret]');
+  });
+
+  test('a short value is read again too, unless it is a switch or a word of the project', () => {
+    const { references } = contextOf(['kv/local.pins'], { COLOUR: 'red' });
+    expect(references.word('471:x7:red')).toBe('"$PIN:$CODE:$COLOUR"');
+    expect(contextOf([], { COLOUR: 'red' }).references.word('--key=cmVk')).not.toContain('cmVk');
+    expect(references.template('kv 3').text).toBe('kv 3');
+    for (const COLOUR of ['3', 'off', 'kv'])
+      expect(contextOf([], { COLOUR }).origins.sources).toEqual([]);
+  });
+
+  test.each(['hunter2', '--key=hunter2', 'KEY=hunter2', '-phunter2', 'kv:hunter2', '-c hunter2'])(
+    'the argument %s stays out of git, with what is made of it',
+    (typed) => {
+      const command = ['./up.sh', ...typed.split(' ')];
+      const { references, origins } = contextOf([], {}, command);
+      const written = [...command, 'hunter2', btoa('hunter2')].map((word) => references.word(word));
+      expect(origins.sources).toEqual(['an argument']);
+      expect(written.join() + references.commandLine(command)).not.toMatch(/hunter2|aHVudGVy/);
+      expect([...references.privateWords.keys()]).toContain('hunter2');
+    },
+  );
+
+  test('a message shows an unknown argument, and a file has a slot for it', () => {
+    const { references, origins } = contextOf([], {}, ['make', 'strat']);
+    expect(origins.masked('no target strat')).toBe('no target strat');
+    expect(references.template('key strat')).toEqual({
+      text: 'key {{dsp:SECRET_VALUE_1}}',
+      isPublic: true,
+    });
+  });
+
+  test.each([
+    ['./up.sh', 'fast', 'staging', 'replicaset', 'README.md', `${home}/tools`],
+    ['./up.sh', '--nodes', '5', '--wait=30s', '-Xmx512m', '3.5.1', '127.0.0.1:7001,10.0.0.2:7002'],
+    ['env', 'LEVEL=fast', '/bin/sh', '-ec', 'cd . && ./up.sh'],
+  ])('ordinary arguments are public: %s %s', (...command) => {
+    const { origins } = contextOf(['kv/node_modules/tool/index.js'], {}, command);
+    expect(origins.sources).toEqual([]);
+  });
+
+  test.each([
+    ['list.py', ['$UNNAMED']],
+    ['list.sh', ['$UNNAMED']],
+    ['list.js', ['$UNNAMED']],
+    ['pass.js', []],
+    ['pass.sh', []],
+  ])('code that lists all variables takes them all: %s', (file, sources) => {
+    expect(contextOf([`kv/${file}`], { UNNAMED: 'south' }).origins.sources).toEqual(sources);
+  });
+
+  test('a binary file with a path of the home folder stays out of git, as does the alias', () => {
+    const { start, origins, references } = contextOf([]);
+    const saved = new SavedFiles(start, new ObservedFiles(start), origins, references);
+    writeFileSync(join(folder, 'local.plain'), '\0data');
+    writeFileSync(join(folder, 'local.paths'), `\0${folder}/data`);
+    expect(saved.save(join(folder, 'local.plain'))).toBe('dsp-files/local.plain');
+    expect(saved.save(join(folder, 'local.paths'))).toBe('dsp-private/local.paths');
+    expect(saved.alias()).toEqual(new Map([['file', 'dsp-private/folder-alias']]));
   });
 
   test('a password of .env that the project commits too is no secret', () => {

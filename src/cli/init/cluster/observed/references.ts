@@ -9,7 +9,7 @@ import type { ObservedStart } from '../../../../core/model/observed-start.ts';
 import { type SecretSource, slotFor, valueOfFile } from '../../../../core/model/secret-source.ts';
 import { quoted } from '../../../../core/text/shell-quoting.ts';
 import type { Origins } from '../../../../redaction/drafts/origins.ts';
-import type { PrivateValue } from '../../../../redaction/drafts/private-values.ts';
+import { isTyped, type PrivateValue } from '../../../../redaction/drafts/private-values.ts';
 
 /** For what cannot be separated from a private source. It has a `.gitignore` for all its files. */
 export const privateFolder = 'dsp-private';
@@ -69,7 +69,7 @@ export class References {
 
   /** For a comment. */
   commandLine(words: readonly string[]): string {
-    return words.map((word) => this.pathWord(this.#origins.masked(word))).join(' ');
+    return words.map((word) => this.pathWord(this.#origins.maskedForFile(word))).join(' ');
   }
 
   /** A word for the shell. What is neither public nor a private value goes to a private file. */
@@ -115,14 +115,18 @@ export class References {
     const option = /^-[\w.-]+=(?=[^=])/.exec(text)?.[0] ?? '';
     const start = this.#origins.isPublic(option) ? option : '';
     const value = valueOfFile(text.slice(start.length));
+    return [start, this.#referenceTo({ value }), text.slice(start.length + value.length)];
+  }
+
+  #inPrivateFile(value: string): PrivateValue {
     const file = this.privateWords.getOrInsertComputed(value, () =>
       join(privateFolder, `value-${this.privateWords.size + 1}`),
     );
-    const reference = this.#referenceTo({ file: join(this.#start.folder, file), value });
-    return [start, reference, text.slice(start.length + value.length)];
+    return { file: join(this.#start.folder, file), value };
   }
 
-  #referenceTo({ file, variable, value }: PrivateValue): { readonly variable: string } {
+  #referenceTo(source: PrivateValue): { readonly variable: string } {
+    const { file, variable, value } = isTyped(source) ? this.#inPrivateFile(source.value) : source;
     const name = this.#names.getOrInsertComputed(JSON.stringify([file, variable]), () => {
       const wanted = variable ?? `SECRET_${basename(file!).replace(/^\./, '').toUpperCase()}`;
       return this.#freeName(wanted.replaceAll(/\W/g, '_'), value);

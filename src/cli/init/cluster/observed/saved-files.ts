@@ -3,9 +3,11 @@ import { isUtf8 } from 'node:buffer';
 import { existsSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { isWithin } from '../../../../core/host/paths.ts';
+import { homeFolder } from '../../../../core/host/home.ts';
+import { isWithin, realPath } from '../../../../core/host/paths.ts';
 import type { ObservedStart, ProgramRun } from '../../../../core/model/observed-start.ts';
 import type { Origins } from '../../../../redaction/drafts/origins.ts';
+import type { Literal } from '../../typescript.ts';
 import type { DraftFile } from '../nodes-draft.ts';
 import { isCache, type ObservedFiles, pathsOf } from './files.ts';
 import { privateFolder, type References } from './references.ts';
@@ -22,6 +24,9 @@ export class SavedFiles {
   readonly built = new Set<string>();
   /** The paths at which the commands find `files`. */
   readonly paths = new Set<string>();
+  /** Whether a file is private because it has a path of the home folder. */
+  hasHomePath = false;
+  readonly #homes = [homeFolder(), realPath(homeFolder())].filter((home) => home !== '/');
   readonly #namingProject = new Set<'text' | 'binary' | 'archive'>();
   readonly #start: ObservedStart;
   readonly #observed: ObservedFiles;
@@ -47,6 +52,29 @@ export class SavedFiles {
   get needsAlias(): boolean {
     const kinds = this.#namingProject;
     return kinds.has('binary') || (kinds.has('archive') && kinds.has('text'));
+  }
+
+  /** The option `folderAlias`. A path of the home folder stays with the files that have it. */
+  alias(): Literal {
+    const { folder } = this.#start;
+    if (!this.#isInHome()) return folder;
+    const content = Buffer.from(`${folder}\n`);
+    this.hasHomePath = true;
+    return new Map([['file', this.#add('folder-alias', { content, mode: 0o600 }, false)]]);
+  }
+
+  #isInHome(): boolean {
+    return this.#homes.some((home) => isWithin(this.#start.folder, home));
+  }
+
+  /** Binary data can have no variable in place of a path. */
+  #isPublicData(data: Buffer, usesPaths: boolean): boolean {
+    const hasHomePath =
+      usesPaths &&
+      (this.#homes.some((home) => data.includes(`${home}/`)) ||
+        (this.#isInHome() && data.includes(this.#start.folder)));
+    this.hasHomePath ||= hasHomePath;
+    return !hasHomePath && this.#origins.isPublicData(data);
   }
 
   /** What these programs have run, read or been given, and not written. */
@@ -101,7 +129,7 @@ export class SavedFiles {
     const isText = isUtf8(bytes) && !bytes.includes(0);
     if (bytes.includes(this.#start.folder)) this.#namingProject.add(isText ? 'text' : 'binary');
     const template = isText ? this.#references.template(bytes.toString()) : undefined;
-    const isPublic = template?.isPublic ?? this.#origins.isPublicData(bytes);
+    const isPublic = template?.isPublic ?? this.#isPublicData(bytes, true);
     const name = this.#references.pathText(path).replace(/^~/, 'home').replaceAll('../', 'up/');
     const file = {
       content: template === undefined ? bytes : Buffer.from(template.text),
@@ -129,6 +157,7 @@ export class SavedFiles {
     if (content === undefined) return undefined;
     const data = gunzipSync(content);
     if (data.includes(this.#start.folder)) this.#namingProject.add('archive');
-    return this.#add(`${name}.tar.gz`, { content, mode: 0o644 }, this.#origins.isPublicData(data));
+    const isPublic = this.#isPublicData(data, this.needsAlias);
+    return this.#add(`${name}.tar.gz`, { content, mode: 0o644 }, isPublic);
   }
 }

@@ -33,6 +33,10 @@ export function secretsDraft(
     each.startsWith('/') ? references.pathText(each) : each,
   );
   const from = sources.length === 0 ? 'a secret' : listed(sources);
+  const [reason, remedy] =
+    saved.hasHomePath && sources.length === 0
+      ? ['its binary files have a path of your home folder', 'in a copy outside your home folder']
+      : [`it may be derived from ${from}`, 'with values for tests, in files that you commit'];
   const secrets = new Map(
     Array.from(references.secrets, ([name, source]): [string, Literal] => [
       name,
@@ -41,13 +45,13 @@ export function secretsDraft(
   );
   const rows = [
     secrets.size > 0 && ['secrets', listed([...secrets.keys()]), 'read when the cluster starts'],
-    isIn(privateFolder) && ['not in git', `${privateFolder}/`, `it may be derived from ${from}`],
+    isIn(privateFolder) && ['not in git', `${privateFolder}/`, reason],
     isPrivate && ['not in git', 'the configuration', `a path in it may be derived from ${from}`],
     isIn(savedFolder) && !isPrivate && ['next', `commit ${savedFolder}/`, 'with the configuration'],
     isIn(privateFolder) && [
       'next',
       `copy ${privateFolder}/ to other machines`,
-      'or run dsp init with values for tests, in files that you commit',
+      `or run dsp init ${remedy}`,
     ],
   ];
   return {
