@@ -10,7 +10,7 @@ import {
   titleOf,
 } from '../../../../core/model/observed-start.ts';
 import type { ServerData } from './data-folders.ts';
-import { type ObservedFiles, pathsOf } from './files.ts';
+import { isCache, type ObservedFiles, pathsOf } from './files.ts';
 
 export interface SetUp {
   /** Those that succeeded, in order, with the sleeps between them. */
@@ -141,7 +141,10 @@ function mayBeFromServer(
   const gotResponse = (run: ProgramRun): boolean =>
     servers.some((server) => hasCalled(run, server)) && hasId(run);
   const readGenerated = (run: ProgramRun): boolean =>
-    runs.some((other) => other !== run && !other.written.isDisjointFrom(run.read));
+    runs.some(
+      (other) =>
+        other !== run && [...other.written.intersection(run.read)].some((path) => !isCache(path)),
+    );
   return runs
     .filter((run) => run.startedAt < command.startedAt && !members.includes(run))
     .some((run) => gotResponse(run) || readGenerated(run));
