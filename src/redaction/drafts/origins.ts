@@ -3,9 +3,9 @@
  *
  * The *private sources* of a script are the variables of the shell that it takes, the arguments
  * that no public text has, and the files that it read and that are neither committed nor installed.
- * A value of theirs that appears unchanged is found, so that the draft can read it from there again.
- * But the script may have made anything of a source. So once it has one, all other text must be
- * traced to a public origin.
+ * A value of theirs that appears unchanged is found, so that the draft can read it from there
+ * again. But the script may have made anything of a source. So once it has one, all other text must
+ * be traced to a public origin.
  */
 import { readFileSync, statSync } from 'node:fs';
 import { hostname } from 'node:os';
