@@ -32,7 +32,10 @@ async function repositoryFor(
   pinVersions(folder);
   const env = { ...fromCache, npm_config_strict_allow_scripts: 'false' };
   await execa('npm', ['install', '--package-lock-only'], { cwd: folder, env });
-  await execa(process.execPath, [launcher, 'init', '--ci', service], { cwd: folder });
+  await execa(process.execPath, [launcher, 'init', '--ci', service], {
+    cwd: folder,
+    env: variables,
+  });
   return { folder, variables, yaml: fs.readFileSync(join(folder, jobFiles[service]), 'utf8') };
 }
 

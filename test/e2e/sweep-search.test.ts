@@ -69,10 +69,12 @@ test('a correct store passes, and its nights add up', { timeout }, async () => {
 test('a known finding passes the gate, and shards merge their searches', { timeout }, async () => {
   const known = join(out, 'known.txt');
   const kinds = ['lost write', 'stale read', 'unclassified'];
-  writeFileSync(
-    known,
-    kinds.map((title) => `invalid linearizable not-linearizable ${title} [after any]\n`).join(''),
+  const lines = kinds.flatMap((title) =>
+    ['[after any]', '[at a node that has just started]'].map(
+      (cause) => `invalid linearizable not-linearizable ${title} ${cause}\n`,
+    ),
   );
+  writeFileSync(known, lines.join(''));
   const flags = `${brief} ${broken} --known ${known} --budget-seconds 80`;
   const shards = ['1/2', '2/2'].map((shard) => run(`sweep ${flags} --shard ${shard}`, 0));
   await Promise.all(shards);
