@@ -63,8 +63,8 @@ test('a setting is read back by the name that the server gets', () => {
 
 test("without a stock client, only MongoDB's parameters are read back", () => {
   const syncdelay = { values: ['1'], pass: '--setParameter syncdelay={}' };
-  expect(made({ varied: { syncdelay } }).checkSetting).toBeDefined();
-  expect(made({}).checkSetting).toBeUndefined();
+  expect(made({ varied: { syncdelay } })).toHaveProperty('checkSetting', expect.any(Function));
+  expect(made({})).not.toHaveProperty('checkSetting', expect.any(Function));
 });
 
 test.each([{ pass: '--batch' }, { pass: 'batch {}' }, { pass: '--a {}', values: [1] }, {}])(
