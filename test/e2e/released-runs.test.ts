@@ -6,7 +6,10 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { campaignEntry } from '../../src/campaign/overview/entries.ts';
+import { readNights } from '../../src/campaign/search/nights.ts';
 import type { Report } from '../../src/report/model.ts';
+import { judgeRun } from '../../src/run/verdict/judge.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dsp } from '../support/dsp.ts';
 import { releases, runsOf, unpackReleased } from '../support/released.ts';
@@ -18,57 +21,88 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
+/** The file as it was written, without what today's reader does to it. */
+const recordedOf = (run: string) =>
+  JSON.parse(readFileSync(join(run, 'verdict.json'), 'utf8')) as VerdictFile;
+
 const verdictOf = (run: string) => {
-  const { verdict, kind } = JSON.parse(
-    readFileSync(join(run, 'verdict.json'), 'utf8'),
-  ) as VerdictFile;
+  const { verdict, kind } = recordedOf(run);
   return kind === undefined ? { file: run, verdict } : { file: run, verdict, kind };
 };
 
-/** A report has a notice for each file that it could not read to its end. */
+const stepsOf = ({ sweep = [] }: VerdictFile): string[] =>
+  sweep.map(({ id, outcome }) => `${id} ${outcome}`);
+
+/**
+ * A report has a notice for each file that it could not read to its end. That a database stood in
+ * for another is a fact of the run.
+ */
 function noticesOf(run: string): readonly string[] {
   const page = readFileSync(join(run, 'report.html'), 'utf8');
   const data = /id="report-data">([^<]+)</.exec(page)![1]!;
-  return (JSON.parse(data) as Report).notices;
+  return (JSON.parse(data) as Report).notices.filter((each) => !each.includes('stands in for'));
 }
 
-describe.each(releases)('of %s', (release) => {
-  test('all runs get the verdict that they got then', async () => {
-    const runs = runsOf(folder, release);
-    expect(runs.length).toBeGreaterThan(0);
-    const { stdout } = await dsp(['check', ...runs, '--json']);
-    expect(JSON.parse(stdout)).toMatchObject(runs.map(verdictOf));
-  });
+/** The quick run leaves out the archives of 0.1.0. */
+const beforeVersion1 = new Set(['0ebc92a', '190364794', '53c0f23']);
 
-  test('all runs are shown, and have a report that leaves nothing out', async () => {
-    for (const run of runsOf(folder, release)) {
-      expect((await dsp(['show', run])).stdout).toContain(verdictOf(run).verdict);
-      const { exitCode, stderr } = await dsp(['report', run]);
-      expect({ run, exitCode, stderr }).toEqual({ run, exitCode: 0, stderr: '' });
-      expect({ run, notices: noticesOf(run) }).toEqual({ run, notices: [] });
-    }
-  });
+for (const release of releases)
+  describe(`of ${release}`, { tags: beforeVersion1.has(release) ? ['full'] : [] }, () => {
+    test('all runs get the verdict that they got then', async () => {
+      const runs = runsOf(folder, release);
+      expect(runs.length).toBeGreaterThan(0);
+      const { stdout } = await dsp(['check', ...runs, '--json']);
+      expect(JSON.parse(stdout)).toMatchObject(runs.map(verdictOf));
+    });
 
-  test('a damaged history gives the report a notice', async () => {
-    const copy = join(folder, `damaged-${release}`);
-    cpSync(runsOf(folder, release)[0]!, copy, { recursive: true });
-    const history = join(copy, 'history.jsonl');
-    writeFileSync(history, readFileSync(history, 'utf8').split('\n').with(5, '{').join('\n'));
-    await dsp(['report', copy]);
-    expect(noticesOf(copy)).toEqual([expect.stringContaining('history')]);
-  });
+    test('all sweeps have the steps that they had then', async () => {
+      for (const run of runsOf(folder, release)) {
+        const steps = stepsOf(recordedOf(run));
+        if (steps.length > 0) expect(stepsOf(await judgeRun(run)), run).toEqual(steps);
+      }
+    });
 
-  test('resumes a campaign', async () => {
-    const campaign = join(folder, release, 'campaign');
-    if (!existsSync(campaign)) return;
-    const rows = join(campaign, 'rows.jsonl');
-    const lines = readFileSync(rows, 'utf8').trimEnd().split('\n');
-    writeFileSync(rows, lines.slice(1).join('\n') + '\n');
-    const { stdout } = await dsp(['campaign', '--resume', campaign, '--json']);
-    expect(JSON.parse(stdout)).toMatchObject({
-      complete: true,
-      runs: lines.length,
-      valid: lines.length,
+    test('all runs are shown, and have a report that leaves nothing out', async () => {
+      for (const run of runsOf(folder, release)) {
+        expect((await dsp(['show', run])).stdout).toContain(verdictOf(run).verdict);
+        const { exitCode, stderr } = await dsp(['report', run]);
+        expect({ run, exitCode, stderr }).toEqual({ run, exitCode: 0, stderr: '' });
+        expect({ run, notices: noticesOf(run) }).toEqual({ run, notices: [] });
+      }
+    });
+
+    test('a damaged history gives the report a notice', { tags: 'full' }, async () => {
+      const copy = join(folder, `damaged-${release}`);
+      cpSync(runsOf(folder, release)[0]!, copy, { recursive: true });
+      const history = join(copy, 'history.jsonl');
+      writeFileSync(history, readFileSync(history, 'utf8').split('\n').with(5, '{').join('\n'));
+      await dsp(['report', copy]);
+      expect(noticesOf(copy)).toEqual([expect.stringContaining('history')]);
+    });
+
+    test('a campaign opens and resumes', async () => {
+      const campaign = join(folder, release, 'campaign');
+      if (!existsSync(campaign)) return;
+      const summary = readFileSync(join(campaign, 'summary.json'), 'utf8');
+      const { verdict, runs, valid, invalid } = JSON.parse(summary) as Record<string, unknown>;
+      expect(campaignEntry(campaign)).toMatchObject({ verdict });
+      const rows = join(campaign, 'rows.jsonl');
+      writeFileSync(rows, readFileSync(rows, 'utf8').replace(/.*\n/, ''));
+      const { stdout } = await dsp(['campaign', '--resume', campaign, '--json']);
+      expect(JSON.parse(stdout)).toMatchObject({ complete: true, runs, valid, invalid });
     });
   });
+
+test('the overview lists every run with its verdict', async () => {
+  const { stdout } = await dsp(['list', 'runs', '--out', folder, '--json']);
+  const listed = JSON.parse(stdout) as { folder: string; verdict: string }[];
+  const verdicts = Object.fromEntries(listed.map((run) => [run.folder, run.verdict]));
+  const runs = releases.flatMap((release) => runsOf(folder, release));
+  expect(verdicts).toEqual(Object.fromEntries(runs.map((run) => [run, verdictOf(run).verdict])));
+});
+
+test("a search's file of nights is read", () => {
+  const path = join(folder, '293492a9e/search-invalid/nights-replicated-log.json');
+  const { nights, note } = readNights(path, 'replicated-log');
+  expect({ nights, note }).toEqual({ nights: 1, note: undefined });
 });

@@ -57,7 +57,7 @@ const quick = [
     injected-errors explore explore-command sweep-cluster simulated-files released-fields
     explore-test-command scoreboard-pairs election-scenarios sweep-points command-load init-script
     sweep-command sweep-keep-going sweep-savings user-scenarios crash-images composed-steps
-    sandbox`),
+    sandbox released-runs`),
   '{src,nodes,workloads,checkers,nemeses,test}/**/*.medium.test.ts',
   'checkers/linearizability/recorded.long.test.ts',
   'src/explain/finding-types.long.test.ts',
