@@ -1,6 +1,6 @@
 /**
- * Speed of linearizability checks, compared with Porcupine if Go is installed: `npx node
- * bench/checkers.ts [PART OF A CASE'S NAME]`.
+ * Speed of linearizability checks, compared with Porcupine if Go is installed:
+ * `node bench/checkers.ts [PART OF A CASE'S NAME]`.
  *
  * Times are CPU time, the best of several runs, without reading the file: dsp starts from the
  * columns of a history, Porcupine from paired operations. `cold` is the first run; `whole` includes

@@ -1,5 +1,5 @@
 /**
- * Speed and memory of reading history files: `npx node bench/formats.ts [OPERATIONS]`.
+ * Speed and memory of reading history files: `node bench/formats.ts [OPERATIONS]`.
  *
  * Each file is read in a separate process, with the flags of the judging process. Memory is the
  * peak of the whole process divided by the file's size. Compared with libraries on the same text:

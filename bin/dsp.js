@@ -1,51 +1,26 @@
 #!/usr/bin/env node
-// The launcher. Its syntax is old on purpose, so that a Node which cannot run dsp can still hand over to one that can.
+// The launcher. Its syntax is old on purpose: a Node that is too old parses it before the check runs.
+import './check-node.js';
 
 // Of the harness's failure: only a command that has come to its end leaves another.
 process.exitCode = 70;
 
-var needed = 26;
-var major = Number(process.versions.node.split('.')[0]);
-
-if (major < needed) {
-  void import('./relaunch.js')
-    .then(function (launcher) {
-      return launcher.relaunch(needed);
-    })
-    .catch(function (error) {
-      process.stderr.write(
-        'dsp: needs Node ' +
-          needed +
-          ' or newer, and this is Node ' +
-          process.versions.node +
-          ': ' +
-          error.message +
-          '\n  hint: set DSP_NODE_BINARY to the path of a Node ' +
-          needed +
-          ', which only dsp will use\n',
-      );
-      process.exitCode = 69;
-    });
-} else {
-  defineUserVariables();
-  void Promise.resolve()
-    .then(function () {
-      enableCompileCache();
-      return mainModule();
-    })
-    .then(function (url) {
-      return import(url.href);
-    })
-    .then(function (main) {
-      return main.main();
-    })
-    .catch(function (error) {
-      process.stderr.write(
-        'dsp: the harness failed: ' + ((error && error.message) || error) + '\n',
-      );
-      process.exitCode = 70;
-    });
-}
+defineUserVariables();
+void Promise.resolve()
+  .then(function () {
+    enableCompileCache();
+    return mainModule();
+  })
+  .then(function (url) {
+    return import(url.href);
+  })
+  .then(function (main) {
+    return main.main();
+  })
+  .catch(function (error) {
+    process.stderr.write('dsp: the harness failed: ' + ((error && error.message) || error) + '\n');
+    process.exitCode = 70;
+  });
 
 // An `import` of a built-in module would also load all its lazy parts, such as the streams of `fs`.
 function builtIn(name) {

@@ -1,12 +1,12 @@
 # The image of `dsp container`. dsp itself is not in it, but in the project, which is mounted.
-# BASE must be Debian or Ubuntu with Node.js. PACKAGES are further packages for apt.
+# BASE must be Debian or Ubuntu with Node.js 26. PACKAGES are further packages for apt.
 ARG BASE=node:26-trixie-slim
 FROM ${BASE}
 ARG PACKAGES=
 USER root
-# Separate networks need iproute2 and nftables, `dsp init` needs strace and git, and dsp's Node needs libatomic1. The
-# other programs that dsp calls are in every Debian. A base that has every package needs no mirror.
-RUN set -- iproute2 nftables strace git libatomic1 ${PACKAGES} \
+# Separate networks need iproute2 and nftables, and `dsp init` needs strace and git. The other programs that dsp calls
+# are in every Debian. A base that has every package needs no mirror.
+RUN set -- iproute2 nftables strace git ${PACKAGES} \
   && { dpkg --status "$@" >/dev/null 2>&1 \
     || { apt-get update \
       && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends "$@" \

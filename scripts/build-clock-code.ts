@@ -111,7 +111,7 @@ async function committed(name: string): Promise<Record<string, unknown>> {
 
 function compare(name: string, found: unknown, compiled: unknown): void {
   if (isDeepStrictEqual(found, compiled)) return;
-  const remedy = 'run npx node scripts/build-clock-code.ts';
+  const remedy = 'run node scripts/build-clock-code.ts';
   process.stderr.write(`${name}-code.ts is not the machine code of ${name}.c; ${remedy}\n`);
   process.exitCode = 1;
 }

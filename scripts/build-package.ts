@@ -65,6 +65,8 @@ async function bundle(folder: string): Promise<void> {
     input: Object.fromEntries([...entries, ...found].map((path) => [withoutEnding(path), path])),
     // The launcher checks Node's version. oclif's own check would load semver for nothing.
     transform: { define: { 'process.env.OCLIF_DISABLE_ENGINE_WARNING': '"true"' } },
+    // On a busy machine, `npm ci` would warn that the build is slow.
+    checks: { bundlerTimings: false },
     preserveEntrySignatures: 'allow-extension',
     platform: 'node',
     plugins: [libraries(), ownUrls(root), lazyBuiltIns()],

@@ -3,6 +3,10 @@
  * The public API: what a `dsp.config.ts`, a shrunk run's test and a check of one's own history
  * import, and the types of the files that a run leaves.
  */
+import { refuseOldNode } from './core/host/node-version.ts';
+
+refuseOldNode();
+
 export { checkHistory } from '../checkers/check-history.ts';
 export type { RecordedEntry } from '../checkers/check-history.ts';
 export { linearizable } from '../checkers/linearizability/checker.ts';

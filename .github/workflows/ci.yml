@@ -63,7 +63,7 @@ jobs:
           overwrite: true
           retention-days: 14
   macos:
-    # The README's two commands, with the machine's own Node and nothing else installed.
+    # The README's two commands, with nothing but Node installed.
     runs-on: macos-26
     timeout-minutes: 20
     steps:

@@ -1,30 +1,15 @@
 /**
- * The libraries that the package's build includes, for one of two reasons (ADR 1). Most processes
- * of dsp need oclif, execa and zod, whose hundreds of files load slowly. And npm warns of each
- * installed package that needs a newer Node than the project's, although only dsp's Node runs it.
+ * The libraries that the package's build includes (ADR 1). Most processes of dsp need oclif, execa
+ * and zod, whose hundreds of files load slowly.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join } from 'node:path';
 import type { Plugin } from 'rolldown';
 
-const included = new Set([
-  '@oclif/core',
-  '@oclif/plugin-help',
-  'execa',
-  'listr2',
-  'testcontainers',
-  'zod',
-]);
-/** What the included libraries import from outside the build. */
-const excluded = new Set([
-  // oclif loads these only to compile a plugin's TypeScript, or under Yarn's Plug'n'Play.
-  'typescript',
-  'pnpapi',
-  // npm installs these for testcontainers, because they load files and addons from their folders.
-  'dockerode',
-  'ssh2',
-]);
+const included = new Set(['@oclif/core', '@oclif/plugin-help', 'execa', 'zod']);
+/** oclif loads these only to compile a plugin's TypeScript, or under Yarn's Plug'n'Play. */
+const excluded = new Set(['typescript', 'pnpapi']);
 
 const isInLibrary = (file: string): boolean => file.includes('/node_modules/');
 

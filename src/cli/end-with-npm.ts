@@ -1,20 +1,18 @@
 /**
  * Stops dsp when the `npx` or `npm run` that started it exits, as when a CI job is cancelled. npm
- * forwards signals only to the shell between them, and none if it is killed. The same goes for
- * dsp's own launcher, where that is a separate process.
+ * forwards signals only to the shell between them, and none if it is killed.
  *
  * Without npm, dsp outlives its shell, as any program does. So does a dsp that an npm script left
  * in the background, because its parent has already changed when this code runs.
  */
 import { readFileSync } from 'node:fs';
 import { groupState, parentOf } from '../runtimes/supervisor/group.ts';
-import { isRelaunched } from './relaunched.ts';
 
 const pollMs = 500;
 
 /** Sends this process a SIGHUP when npm exits, so that the run heals, is judged and ends. */
 export function endWithNpm(): void {
-  if (process.env[setByNpm] === undefined && !isRelaunched) return;
+  if (process.env[setByNpm] === undefined) return;
   const parent = process.ppid;
   const ancestors = [...ancestorsUpToNpm(parent)];
   const timer = setInterval(() => {

@@ -5,8 +5,6 @@
  * Without this listener, a signal ends the process as usual.
  */
 import { exitStatus } from '../core/errors.ts';
-import { clockMs, hostClock } from '../core/time.ts';
-import { isRelaunched } from './relaunched.ts';
 
 export interface Interruption extends Disposable {
   /** Aborts on the first signal: the run heals its faults, is judged, and ends. */
@@ -23,21 +21,15 @@ const statuses = {
   SIGHUP: exitStatus.terminated,
 } as const;
 
-/** Ctrl-C reaches a relaunched dsp twice: from the terminal, and soon after from its launcher. */
-const echoMs = 1000;
-
 /** Listens until it is disposed of. `onSignal` is called with true for the first signal. */
 export function listenForInterruption(onSignal: (first: boolean) => void): Interruption {
   const graceful = new AbortController();
   const now = new AbortController();
   let status: number | undefined;
-  let firstAtMs = 0;
   const listen = (signal: keyof typeof statuses): void => {
     const first = !graceful.signal.aborted;
     // Closing a terminal sends several of these, which count as one.
     if (!first && signal === 'SIGHUP') return;
-    if (first) firstAtMs = clockMs(hostClock);
-    else if (isRelaunched && clockMs(hostClock) - firstAtMs < echoMs) return;
     status ??= statuses[signal];
     onSignal(first);
     (first ? graceful : now).abort(new Error(`stopped by ${signal}`));

@@ -147,7 +147,7 @@ async function loadFrom(file: string, name: string, load: Load): Promise<LoadedC
   return { name, path: file, values: settings, ...definitions, ...sections };
 }
 
-const addonHint = `this addon was compiled for another Node, and the configuration runs on dsp's ${process.version}: use it from a client program, which runs on yours (docs/start/install.md)`;
+const addonHint = `this addon was compiled for another Node, and the configuration runs on ${process.version}: rebuild it, or use it from a client program (docs/start/install.md)`;
 
 const isNames = (value: unknown): value is readonly string[] =>
   Array.isArray(value) &&

@@ -17,11 +17,10 @@ export const loadSecondsVariable = 'DSP_LOAD_SECONDS_MAX';
 
 /**
  * The variables that are not settings. `DSP_SECRET_*` are the secrets of recorded requests.
- * `DSP_LAUNCHER_PID` and `DSP_NODE_BINARY` belong to the launcher. `DSP_NODE` holds a node's
- * configuration, and the names after it are for dsp's own tests.
+ * `DSP_NODE` holds a node's configuration, and the names after it are for dsp's own tests.
  */
 const nonSettings =
-  /^DSP_(LOAD_SECONDS_MAX|JOBS_MAX|PRIVATE_FILES_MB|DETAILS|QUEUE(_PASSWORD)?|SECRET_\w+|LAUNCHER_PID|NODE(_BINARY)?|CHROMIUM|FUZZ_SEED|TEST_\w+)$/;
+  /^DSP_(LOAD_SECONDS_MAX|JOBS_MAX|PRIVATE_FILES_MB|DETAILS|QUEUE(_PASSWORD)?|SECRET_\w+|NODE|CHROMIUM|FUZZ_SEED|TEST_\w+)$/;
 
 /** Throws a usage error that suggests the nearest valid name. An empty variable counts as unset. */
 export function refuseUnknownVariables(environment: Environment): void {

@@ -4,8 +4,8 @@
  *
  * The content security policy is computed last, from the final text of the file: only the one
  * script and the one style sheet with these hashes run, nothing is ever fetched, and the page
- * cannot turn text into markup (`require-trusted-types-for`). Run it by itself with `npx node
- * src/report/build-page.ts`.
+ * cannot turn text into markup (`require-trusted-types-for`). Run it by itself with
+ * `node src/report/build-page.ts`.
  */
 import { createHash } from 'node:crypto';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
@@ -27,7 +27,13 @@ export async function bundlePage(folder: URL): Promise<string> {
     configFile: false,
     logLevel: 'warn',
     plugins: [viteSingleFile()],
-    build: { write: false, target: 'es2023', modulePreload: false },
+    build: {
+      write: false,
+      target: 'es2023',
+      modulePreload: false,
+      // On a busy machine, `npm ci` would warn that the build is slow.
+      rolldownOptions: { checks: { bundlerTimings: false } },
+    },
   });
   const outputs = [result].flat().flatMap((each) => ('output' in each ? each.output : []));
   const page = outputs.find((output) => output.fileName === 'index.html');

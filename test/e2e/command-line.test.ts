@@ -17,7 +17,6 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { dsp, launcher } from '../support/dsp.ts';
-import { pinnedNodeVersion } from '../support/npm.ts';
 
 let folder: string;
 beforeAll(() => void (folder = mkdtempSync(join(tmpdir(), 'dsp-cli-'))));
@@ -219,10 +218,6 @@ describe('what is not the fault of who typed it', () => {
       env: { DSP: launcher, NODE: process.execPath },
     })`"$NODE" "$DSP" list | true; "$NODE" "$DSP" list --json | head -c 1`;
     expect({ stdout, stderr }).toEqual({ stdout: '{', stderr: '' });
-  });
-
-  test('the pinned Node runs the tests, whatever Node started npm', () => {
-    expect(process.versions.node).toBe(pinnedNodeVersion);
   });
 });
 

@@ -1,6 +1,6 @@
 /**
- * The package as its users get it: packed, installed in an empty project elsewhere together with a
- * pinned Node, and run by `npx`. Nothing of this checkout is in reach there.
+ * The package as its users get it: packed, installed in an empty project elsewhere, and run by
+ * `npx`. Nothing of this checkout is in reach there.
  */
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,7 +13,7 @@ import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dockerForTests } from '../support/docker.ts';
 import { filesIn } from '../support/document.ts';
 import { isAvailable } from '../support/needs.ts';
-import { fromCache, packInto, pinnedNodeVersion, pinVersions } from '../support/npm.ts';
+import { fromCache, packInto, pinVersions } from '../support/npm.ts';
 
 const full = { tags: 'full' };
 
@@ -34,7 +34,6 @@ beforeAll(async () => {
   // npm here passes its strictness on: a user who is as strict says no to the optional parts of
   // others, and dsp does without.
   const allowScripts = {
-    node: true,
     ssh2: false,
     'cpu-features': false,
     'msgpackr-extract': false,
@@ -43,8 +42,8 @@ beforeAll(async () => {
   writeFileSync(join(project, 'package.json'), JSON.stringify({ allowScripts }));
   pinVersions(project);
   const { express } = devDependencies;
-  const packages = [tarball, `node@${pinnedNodeVersion}`, `express@${express}`];
-  // npm runs on this machine's own Node. The flag turns each EBADENGINE warning into an error.
+  const packages = [tarball, `express@${express}`];
+  // The flag turns each EBADENGINE warning into an error.
   await inProject('npm', 'install', '--engine-strict', ...packages);
 });
 

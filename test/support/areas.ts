@@ -39,7 +39,7 @@ const areas: Readonly<Record<string, readonly string[]>> = {
   cli: [
     below('src/cli test/fuzz'),
     e2e(`code-blocks command-line* configuration contributing failed-tests finished-runs init*
-      installation npx package private-node public-types raft-tutorial readme try usage*`),
+      installation npx older-node package public-types raft-tutorial readme try usage*`),
     'test/*.test.ts',
   ],
   runtimes: [below('src test/e2e')],

@@ -5,12 +5,6 @@ import { execa } from 'execa';
 
 const root = join(import.meta.dirname, '../..');
 
-export const pinnedNodeVersion: string = (
-  JSON.parse(readFileSync(join(root, 'scripts/pinned-node/package.json'), 'utf8')) as {
-    optionalDependencies: { node: string };
-  }
-).optionalDependencies.node;
-
 /** Makes npm use the cache that `npm ci` has filled. */
 export const fromCache = {
   npm_config_prefer_offline: 'true',

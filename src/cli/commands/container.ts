@@ -19,7 +19,7 @@ export class ContainerCommand extends DspCommand {
   static override flags = {
     base: Flags.string({
       helpValue: 'IMAGE',
-      summary: 'a Debian or Ubuntu image with Node.js [node:26-trixie-slim]',
+      summary: 'a Debian or Ubuntu image with Node.js 26 [node:26-trixie-slim]',
     }),
     install: Flags.string({
       helpValue: 'etcd-server',

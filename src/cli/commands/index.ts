@@ -26,7 +26,6 @@ const loaders: Record<CommandName, () => Promise<Command.Class>> = {
   doctor: async () => (await import('./doctor.ts')).Doctor,
   clean: async () => (await import('./clean.ts')).Clean,
   container: async () => (await import('./container.ts')).ContainerCommand,
-  node: async () => (await import('./node.ts')).RunOnNode,
   toxiproxy: async () => (await import('./toxiproxy.ts')).Toxiproxy,
 };
 

@@ -26,7 +26,6 @@ export const summaries = {
   doctor: 'check which runtimes and faults work on this host',
   clean: 'remove what killed runs left: processes, containers, disks, …',
   container: 'run a command in a Linux container that allows every fault',
-  node: "run a script or a test runner on dsp's Node.js",
   toxiproxy: 'serve the embedded Toxiproxy until SIGINT or SIGTERM',
 };
 

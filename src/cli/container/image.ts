@@ -41,6 +41,6 @@ export async function buildImage({ base, packages }: ImageSettings): Promise<str
   printMessage([...new Set([...errors, ...lines.slice(-quotedLinesMax)])]);
   throw environmentError(
     'the image of the container cannot be built',
-    '--base must be Debian or Ubuntu with Node.js, and --install must name its packages',
+    '--base must be Debian or Ubuntu with Node.js 26, and --install must name its packages',
   );
 }

@@ -13,9 +13,8 @@ import { probeServedDisks } from './served-disks.ts';
 import { probeServers } from './servers.ts';
 import { probeSignals } from './signals.ts';
 import { probeNetworks } from './networks.ts';
-import { probeNode } from './node.ts';
 import { probeDocker } from './docker.ts';
-import { probeNpm, probeToxiproxy } from './programs.ts';
+import { probeNode, probeNpm, probeToxiproxy } from './programs.ts';
 import { diagnoseRuntimes, type FaultSupport } from './runtimes.ts';
 
 export interface Diagnosis extends DoctorResult {

@@ -5,9 +5,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { probeDisk } from './disk.ts';
 import { probeLoad } from './load.ts';
-import { probeNode } from './node.ts';
 import type { DoctorProbe } from './probe.ts';
-import { probeNpm, probeToxiproxy, programVersion } from './programs.ts';
+import { probeNode, probeNpm, probeToxiproxy, programVersion } from './programs.ts';
 import { hostCapabilities } from '../../runtimes/capabilities.ts';
 import { diagnoseRuntimes, faultSupportTable } from './runtimes.ts';
 

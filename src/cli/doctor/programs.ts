@@ -1,8 +1,14 @@
-/** The `dsp doctor` checks of optional programs and their versions. */
+/** The `dsp doctor` checks of programs and their versions. */
 import { execa } from 'execa';
 import type { DoctorResult, DoctorProbe } from './probe.ts';
 
-/** npm installs dsp and its pinned Node. */
+/** The launcher has already refused a Node that is too old. */
+export const probeNode: DoctorProbe = async () => ({
+  status: 'ok',
+  description: `Node ${process.versions.node}`,
+});
+
+/** npm installs dsp. */
 export const probeNpm: DoctorProbe = async () =>
   (await programVersion('npm', '--version')) ?? {
     status: 'warn',

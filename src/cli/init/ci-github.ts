@@ -12,6 +12,7 @@ import {
   type Job,
   jobName,
   nightsFolder,
+  nodeComment,
   packCommand,
   resultFolders,
   runFolders,
@@ -112,15 +113,18 @@ const step = (command: string, folder = ''): readonly string[] => [
  * The GitHub steps that install Node.js and the project's packages. setup-node can cache only for a
  * package manager that is installed, so it runs a second time if one must be set up.
  */
-function installSteps({ packages, node: { major, file } }: Job): string[] {
-  const { manager, setUp, install, folder, lockFile } = packages;
+function installSteps(job: Job): string[] {
+  const { major, file } = job.node;
+  const { manager, setUp, install, folder, lockFile } = job.packages;
   const node = (...inputs: string[]): string[] => [
     '- uses: actions/setup-node@v7',
     '  with:',
     ...inputs.map((input) => `    ${input}`),
   ];
   const version =
-    file === undefined ? `node-version: ${major}` : `node-version-file: ${scalar(file)}`;
+    file === undefined
+      ? `node-version: ${major}${nodeComment(job.node)}`
+      : `node-version-file: ${scalar(file)}`;
   const cache =
     lockFile === undefined || manager === 'bun'
       ? []
@@ -166,7 +170,7 @@ const asRoot = `${sudo} env ${['PATH', 'LD_LIBRARY_PATH', 'PYTHONPATH']
 
 const shard = '${{ matrix.shard }}/${{ strategy.job-total }}';
 
-/** dsp's first start fetches its Node, which root then finds in the runner's cache. */
+/** A command runs after another has failed, but not if the job failed before dsp could start. */
 function dspSteps(job: Job, tier: Tier): readonly string[] {
   const isMatrix = tier === 'nightly' && hasShards(job);
   return [

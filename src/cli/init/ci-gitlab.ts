@@ -17,6 +17,7 @@ import {
   type Job,
   jobName,
   nightsFolder,
+  nodeComment,
   packCommand,
   resultFolders,
   scalar,
@@ -60,7 +61,7 @@ function hiddenJob(job: Job, name: string, firstLines: readonly string[], stage?
   const reports = resultFolders(job).map((each) => `- ${yamlPattern(folder, `${each}/junit.xml`)}`);
   return `# ${runnerNeeds(job)}
 ${jobName(folder, name)}:
-  image: ${nodeImage(job.node)}
+  image: ${nodeImage(job.node)}${nodeComment(job.node)}
 ${stage === undefined ? '' : `  stage: ${scalar(stage)}\n`}${usesDocker || inContainer ? dockerService : ''}  before_script:
 ${script([...firstLines, ...aptInstall(servers, ''), ...installLines(job)])}    # ${serverStep}
 ${script(changeFolder(packages.folder, folder))}  after_script:
@@ -218,6 +219,5 @@ const dockerService = `  services:
     DOCKER_TLS_CERTDIR: ''
 `;
 
-/** Debian 13, whose packages the job installs, has no images of older or short-lived versions. */
-const nodeImage = ({ major }: ProjectNode): string =>
-  [20, 22].includes(major) || major >= 24 ? `node:${major}-trixie` : `node:${major}`;
+/** The job installs packages of Debian 13. */
+const nodeImage = ({ major }: ProjectNode): string => `node:${major}-trixie`;

@@ -1,8 +1,9 @@
 /**
- * Chooses the Node.js of a CI job: the project's own, for which its packages are compiled and on
- * which its servers run. dsp fetches a newer one for itself.
+ * Chooses the Node.js of a CI job: the project's own if dsp runs on it, and otherwise the oldest
+ * that dsp runs on.
  */
 import { join, relative } from 'node:path';
+import { nodeMajorMin } from '../../core/host/node-version.ts';
 import { fieldsOfManifest } from './package-json.ts';
 import { foldersUp, objectFields, readProjectFile } from './project-files.ts';
 
@@ -10,9 +11,9 @@ export interface ProjectNode {
   readonly major: number;
   /** The file that pins it, relative to the root of the repository. setup-node can read it. */
   readonly file?: string;
+  /** Tells the user that the job ignores the version that the project pins. */
+  readonly warning?: string;
 }
-
-const defaultMajor = 26;
 
 /** Each returns the version that such a file pins. The first file that has one counts. */
 const versionFiles: Readonly<Record<string, (text: string) => string | undefined>> = {
@@ -27,28 +28,19 @@ const versionFiles: Readonly<Record<string, (text: string) => string | undefined
   },
 };
 
-/**
- * Without a pinned version, a Node.js project gets the one on which its package manager runs now.
- * npm, pnpm and Yarn name that in `userAgent`.
- */
-export function projectNode(
-  root: string,
-  folder: string,
-  userAgent: string = process.env['npm_config_user_agent'] ?? '',
-): ProjectNode {
-  const running = Number(/\bnode\/v(\d+)/.exec(userAgent)?.[1] ?? defaultMajor);
-  let hasPackage = false;
+export function projectNode(root: string, folder: string): ProjectNode {
   for (const each of foldersUp(join(root, folder), root)) {
     for (const [name, versionIn] of Object.entries(versionFiles)) {
       const text = readProjectFile(join(each, name));
-      if (text === undefined) continue;
-      hasPackage ||= name === 'package.json';
-      const version = versionIn(text);
-      if (version === undefined) continue;
-      // An alias such as `lts/jod` has no number.
-      const major = Number(/^[>=^~v ]*(\d+)/.exec(version)?.[1] ?? running);
-      return { major, file: relative(root, join(each, name)) };
+      const version = text && versionIn(text);
+      if (!version) continue;
+      const file = relative(root, join(each, name));
+      // An alias such as `lts/jod` has no number, and may be too old.
+      const major = Number(/^[>=^~v ]*(\d+)/.exec(version)?.[1]);
+      if (major >= nodeMajorMin) return { major, file };
+      const warning = `${name} has ${JSON.stringify(version)}, but dsp needs Node ${nodeMajorMin}`;
+      return { major: nodeMajorMin, warning };
     }
   }
-  return { major: hasPackage ? running : defaultMajor };
+  return { major: nodeMajorMin };
 }

@@ -103,6 +103,10 @@ export const resultFolders = ({ commands }: Job): readonly string[] => [
 
 export const runFolders = 'results/*-*/*';
 
+/** A comment for the line that chooses the job's Node, if that is not the project's. */
+export const nodeComment = ({ warning }: ProjectNode): string =>
+  warning === undefined ? '' : ` # ${warning}`;
+
 export const whyExcluded = 'Whole requests are left out, because they may hold secrets.';
 
 /**

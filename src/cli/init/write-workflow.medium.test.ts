@@ -275,10 +275,22 @@ test.each([
 
 test.each([
   ['github', '"node-version-file":".nvmrc"'],
-  ['gitlab', '"image":"node:22-trixie"'],
+  ['gitlab', '"image":"node:27-trixie"'],
 ] as const)("the job for %s runs on the project's Node", async (service, expected) => {
-  const { init, read } = project({ 'dsp.config.ts': clusterConfig, '.nvmrc': '22' });
+  const { init, read } = project({ 'dsp.config.ts': clusterConfig, '.nvmrc': '27' });
   expect(JSON.stringify(read((await init(service))[0]!))).toContain(expected);
+});
+
+test.each([
+  ['github', 'node-version: 26'],
+  ['gitlab', 'image: node:26-trixie'],
+] as const)('the jobs for %s replace a Node that is too old, and say so', async (service, line) => {
+  const { init, folder } = project({ 'dsp.config.ts': clusterConfig, '.nvmrc': '22' });
+  for (const file of (await init(service)).slice(0, 2)) {
+    const text = readFileSync(join(folder, file), 'utf8');
+    expect(text).toContain(`${line} # .nvmrc has "22", but dsp needs Node 26\n`);
+    expect(text).not.toMatch(/node:22|node-version-file/);
+  }
 });
 
 test('without a package.json, the job installs the packages that the configuration needs', async () => {

@@ -51,7 +51,8 @@ export function writeWorkflow(workflow: Workflow, config: JobConfiguration): rea
     ...tierRows(job, gitlab?.kind),
     ...rows,
     ...(gitlab && job.usesDocker && !job.inContainer ? [remoteDaemonRow] : []),
-    ['job uses', `Node ${node.major}`, node.file ?? 'no file pins a version'],
+    ['job uses', `Node ${node.major}`, node.warning ?? node.file ?? 'no file pins a version'],
+    ...(node.warning === undefined ? [] : [otherNodeRow]),
     ...(packages.isPlugAndPlay ? [linkerRow] : []),
     [
       'next',
@@ -100,6 +101,12 @@ function gitlabRows(job: Job, { files, paths }: Workflow, { doubts }: GitlabProj
     ],
   ];
 }
+
+const otherNodeRow: InitRow = [
+  'next',
+  'check your packages on that Node',
+  'the job installs them with it, and runs your servers on it unless they are containers',
+];
 
 const remoteDaemonRow: InitRow = [
   'job omits',
