@@ -54,7 +54,7 @@ const quick = [
     maelstrom main-job nemeses outside own-database package public-types restart rules lost-reply
     secrets upgrade usage-errors actions-strict recovery shrink-regression warnings lifecycle
     database-images server-stdin wire statements-report simulated-wire sweep leftovers call-faults
-    injected-errors explore explore-command sweep-cluster simulated-files released-fields
+    injected-errors explore explore-command sweep-cluster simulated-files
     explore-test-command scoreboard-pairs election-scenarios sweep-points command-load init-script
     sweep-command sweep-keep-going sweep-savings user-scenarios crash-images composed-steps
     sandbox released-runs`),
