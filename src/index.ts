@@ -83,14 +83,6 @@ export { HttpError } from './services/actions/exchange.ts';
 export type { Http, HttpOptions, HttpResponse } from './services/actions/define-http.ts';
 export type { Sql } from './services/actions/sql.ts';
 export type { PerformedAction } from './core/history/performed-actions.ts';
-export type {
-  Asked,
-  OwnOperation,
-  OwnSession,
-  OwnStatus,
-  SessionCall,
-  SessionCalls,
-} from './deprecated.ts';
 export { SessionError } from './core/model/error-registry.ts';
 export type { SessionErrorCode } from './core/model/error-registry.ts';
 export type { Entry, History, HistoryHeader } from './core/history/entry.ts';

@@ -1,6 +1,6 @@
 /**
  * The names that the package exports, by the text of its index: a removed one is noticed at once.
- * `test/e2e/public-types.test.ts` type-checks programs that use them.
+ * `test/e2e/public-types.test.ts` type-checks a program that uses them.
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -19,11 +19,4 @@ const exported = namesIn(read('../src/index.ts'), 'export');
 
 test('the package exports all names that it is known to export, and no others', () => {
   expect(exported).toEqual(namesIn(read('fixtures/public-api/every-name.ts'), 'import'));
-});
-
-test('the package still exports the names of its first release', () => {
-  expect(exported).toEqual(
-    expect.arrayContaining([...namesIn(read('fixtures/public-api/first-release.ts'), 'import')]),
-  );
-  expect(exported).not.toContain('a name that was never exported');
 });

@@ -1,7 +1,4 @@
-/**
- * Programs that use the package's exported types are type-checked, as their authors' compiler does
- * it: one that was written for the first release, and one that names all there is.
- */
+/** A program that names all of the package's exports is type-checked, as a user's compiler does it. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,9 +7,7 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const programs = ['every-name', 'first-release'].map((name) =>
-  join(root, 'test/fixtures/public-api', `${name}.ts`),
-);
+const everyName = join(root, 'test/fixtures/public-api/every-name.ts');
 
 let folder: string;
 beforeAll(() => void (folder = mkdtempSync(join(tmpdir(), 'dsp-types-'))));
@@ -37,8 +32,8 @@ for (const [index, options] of [
   ['dist/src/index.d.ts', {}],
   ['src/index.ts', { tags: 'full' }],
 ] as const)
-  test(`programs of all releases compile with the types of ${index}`, options, async () => {
-    expect(await typeCheck(index, programs)).toBe('');
+  test(`every exported name compiles with the types of ${index}`, options, async () => {
+    expect(await typeCheck(index, [everyName])).toBe('');
   });
 
 test('a name that was never exported is an error', async () => {
