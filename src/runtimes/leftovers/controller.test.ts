@@ -4,7 +4,6 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { startTimeOf } from '../supervisor/group.ts';
 import { endedController, unusedPid } from './controller.fixture.ts';
 import { controllerState, thisController } from './controller.ts';
 import { isOnLocalDisk, thisKernel } from './kernel.ts';
@@ -83,19 +82,7 @@ describe.runIf(isOnLocalDisk(tmpdir()))('on a local disk', () => {
     expect(stateOf(`${unusedPid}:0:other:earlier:${pidNamespace}`)).toBe('unknown');
   });
 
-  const here = `@${hostname()}:${pidNamespace}`;
-
-  test.each([
-    ['is alive', `${process.pid}:${startTimeOf(process.pid)}${here}`, 'running'],
-    ['wrote its start in another zone', `${process.pid}:Mon Jan 1 09:00:00 2024${here}`, 'running'],
-    ['has no process', `${unusedPid}:1${here}`, 'ended'],
-    ['is on another host', `${unusedPid}:1@elsewhere:${pidNamespace}`, 'unknown'],
-    ['is in another namespace', inOtherNamespace(`${unusedPid}:1${here}`), 'unknown'],
-  ])('recognises an older version that %s', (_, controller, state) => {
-    expect(stateOf(controller)).toBe(state);
-  });
-
-  test.runIf(process.platform === 'linux')('an older version whose pid is reused has ended', () => {
-    expect(stateOf(`${process.pid}:0${here}`)).toBe('ended');
+  test('a name in another form proves nothing', () => {
+    expect(stateOf(`${unusedPid}:1@${hostname()}:${pidNamespace}`)).toBe('unknown');
   });
 });

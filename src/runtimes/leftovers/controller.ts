@@ -8,7 +8,6 @@ import { randomBytes } from 'node:crypto';
 import { probe } from '../supervisor/process-table.ts';
 import { hostPidNamespace, isOnLocalDisk, type Kernel, thisKernel } from './kernel.ts';
 import { holdLock, lockStateOf } from './lock.ts';
-import { isOldNameFromHere, oldControllerState } from './old-controller.ts';
 
 export type ControllerState = 'running' | 'ended' | 'unknown';
 
@@ -27,7 +26,7 @@ export const isThisController = (controller: string): boolean => controller === 
  */
 export function controllerState(controller: string, foundAt: string): ControllerState {
   const theirs = kernelOf(controller);
-  if (theirs === undefined) return oldControllerState(controller, foundAt);
+  if (theirs === undefined) return 'unknown';
   if (isThisController(controller)) return 'running';
   const ours = thisKernel();
   const lock = lockStateOf(controller);
@@ -53,9 +52,8 @@ export const hasControllerEnded = (controller: string, foundAt: string): boolean
 /** Whether the pids that the controller has recorded mean the same processes here. */
 export function sharesPids(controller: string): boolean {
   const theirs = kernelOf(controller);
-  if (theirs === undefined) return isOldNameFromHere(controller);
   const ours = thisKernel();
-  return theirs.boot === ours.boot && theirs.pidNamespace === ours.pidNamespace;
+  return theirs?.boot === ours.boot && theirs.pidNamespace === ours.pidNamespace;
 }
 
 /** Whether this process is in a container, and the controller ran on its host. */
@@ -65,13 +63,12 @@ export const isOutsideThisContainer = (controller: string): boolean =>
 
 const random = randomBytes(4).toString('hex');
 
-/** The name has no `@host`, so older versions of dsp treat it as another host's and leave it be. */
 function ownName(): string {
   const { machine, boot, pidNamespace } = thisKernel();
   return [process.pid, random, machine, boot, pidNamespace].join(':');
 }
 
-/** Parses the name that `ownName` builds. Undefined for a name of an older dsp version. */
+/** Parses the name that `ownName` builds. Undefined for any other string. */
 function kernelOf(controller: string): Kernel | undefined {
   const match = /^[1-9]\d*:\w+:(\w+):(\w*):(\d*)$/.exec(controller);
   return match ? { machine: match[1]!, boot: match[2]!, pidNamespace: match[3]! } : undefined;
