@@ -103,7 +103,6 @@ describe.each([
       expect(stdout).toMatch(/^invalid \(safety\): .* too high/);
       expect(lost).toContainEqual(expect.objectContaining({ ...booking, mode: 'reset' }));
       expect(lost.filter(({ from }) => from !== 'api')).toEqual([]);
-      expect(lost).toContainEqual(expect.objectContaining({ numbers: expect.any(Array) as [] }));
     },
   );
 });

@@ -13,13 +13,6 @@ export interface LostReply {
   readonly mode: 'reset' | 'close' | 'hang';
   /** The request in a few words, such as `COMMIT` or `POST /charges`, if it could be read. */
   readonly request?: string;
-  /**
-   * The integers in the request or its transaction, which may be the ids of the actions that sent
-   * it. Only real runs record them.
-   *
-   * @deprecated Read the exchanges with `isReplyLost` in `wire.jsonl`.
-   */
-  readonly numbers?: readonly number[];
 }
 
 /** The evidence of each `stop` lists the replies that its fault dropped, up to a limit. */
@@ -35,9 +28,8 @@ export function lostRepliesIn(entries: Iterable<Entry>): LostReply[] {
 
 /** A history is untrusted data, so the value may have any shape. */
 function isLostReply(value: unknown): value is LostReply {
-  const { atNs, from, to, mode, request = '', numbers = [] } = fields(value);
+  const { atNs, from, to, mode, request = '' } = fields(value);
   const areNames = [from, to, request].every((each) => typeof each === 'string');
-  if (!Array.isArray(numbers)) return false;
   return (
     typeof atNs === 'number' &&
     areNames &&

@@ -13,14 +13,14 @@ import { type HostPair, type Link, linkName } from '../../core/model/ids.ts';
 import { seededRandom } from '../../core/random.ts';
 import type { Connections } from '../../core/seams/connections.ts';
 import type { Errors } from '../../core/seams/errors.ts';
-import type { Replies } from '../../core/seams/runtime.ts';
+import type { DroppedReplies, Replies } from '../../core/seams/runtime.ts';
 import type { LinkStalls } from '../../core/seams/stalls.ts';
 import type { Address } from '../../core/seams/system.ts';
 import type { Wire } from '../../core/seams/wire.ts';
 import { hostClock, trueTimeNow } from '../../core/time.ts';
 import { RelayScheduler } from '../../wire/scheduler/relay-scheduler.ts';
 import { Activity } from '../../wire/taps/activity.ts';
-import { type ListedReplies, ReplyDropper } from '../../wire/taps/dropper.ts';
+import { ReplyDropper } from '../../wire/taps/dropper.ts';
 import { errorPolicy } from '../../wire/taps/error-policy.ts';
 import { holdPolicy } from '../../wire/taps/holds.ts';
 import { ExchangeBacklog } from './backlog.ts';
@@ -57,7 +57,7 @@ export interface RelayApi
   nowNs(): Promise<number>;
   /** Returns and clears what has been recorded since the last call. */
   take(): Promise<ReturnType<ExchangeBacklog['take']>>;
-  heal(): Promise<ListedReplies>;
+  heal(): Promise<DroppedReplies>;
   tlsFailures(): Promise<readonly TlsFailure[]>;
   /** Calls a method of `StatementScheduler`. */
   scheduler(request: RpcRequest): Promise<unknown>;
@@ -88,7 +88,7 @@ async function setListening(server: Server, route: RelayRoute, isWanted: boolean
 export function createRelay(): RelayApi & Disposable {
   let random = seededRandom('');
   const fraction = (): number => random.fraction();
-  const dropper = new ReplyDropper({ nowNs: trueTimeNow, fraction, listsRequests: true });
+  const dropper = new ReplyDropper({ nowNs: trueTimeNow, fraction });
   const late = new LateMessages();
   const holds = new RationedHolds();
   const backlog = new ExchangeBacklog();

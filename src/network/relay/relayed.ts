@@ -15,9 +15,7 @@ import type { Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import type { Wire } from '../../core/seams/wire.ts';
 import type { ProbeScripts } from '../links/probe.ts';
-import type { ListedReply } from '../../wire/taps/dropper.ts';
 import type { RelayApi } from './relay.ts';
-import { numbersIn } from './request-numbers.ts';
 import type { TlsFailure } from './tls-failures.ts';
 
 export interface RelayOptions {
@@ -96,7 +94,7 @@ export async function openRoutes(
       lostCount: () => api.lostCount(),
       async heal() {
         const { count, listed } = await api.heal();
-        return { count, listed: listed.map((each) => recordOf(each, offsetNs)) };
+        return { count, listed: listed.map((each) => shifted(each, offsetNs)) };
       },
     },
   };
@@ -111,8 +109,7 @@ function cannotDecrypt({ link: { from, to }, reason }: TlsFailure, cause: unknow
   );
 }
 
-/** Converts the time to the controller's clock, and reduces the requests to their numbers. */
-function recordOf({ requests = [], ...reply }: ListedReply, offsetNs: number): LostReply {
-  const numbers = numbersIn(requests);
-  return { ...reply, atNs: reply.atNs + offsetNs, ...(numbers.length > 0 && { numbers }) };
-}
+const shifted = (reply: LostReply, offsetNs: number): LostReply => ({
+  ...reply,
+  atNs: reply.atNs + offsetNs,
+});

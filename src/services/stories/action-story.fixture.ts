@@ -47,17 +47,11 @@ export const kill = (node: string, fromMs: number): Row[] =>
 
 export const clockNs = (ms: number): number => originNs + ms * 1e6;
 
-type Lost = readonly [
-  atMs: number,
-  from: string,
-  to: string,
-  request: string,
-  numbers?: readonly number[],
-];
+type Lost = readonly [atMs: number, from: string, to: string, request: string];
 
 export function lostReplies(...lost: readonly Lost[]): Row[] {
-  const replies = lost.map(([ms, from, to, request, numbers]) => {
-    return { atNs: clockNs(ms), from, to, request, numbers, mode: 'reset' };
+  const replies = lost.map(([ms, from, to, request]) => {
+    return { atNs: clockNs(ms), from, to, request, mode: 'reset' };
   });
   return fault('lost-reply', 0, 9000, {}, { lostReplies: replies });
 }

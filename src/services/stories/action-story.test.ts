@@ -55,32 +55,6 @@ describe('without its calls', () => {
     expect(story!.join().includes('1 other request was in flight at api-1')).toBe(isInDoubt);
   });
 
-  describe('by the ids in the lost request', () => {
-    const onKey = (key: number) =>
-      deposit(18, 'api-1', [103, 108]).map((row) => Object.assign(row, { key }));
-    const story = (key: number, numbers: number[]) => {
-      const lost = lostReplies([105, 'api-1', 'db', 'COMMIT', numbers]);
-      return told('took-effect-twice', [17], [own, onKey(key), lost])!
-        .story!.slice(1)
-        .join(' ');
-    };
-
-    test('its own reply is not in doubt', () => {
-      expect(story(4, [3, 17])).toBe(`On its path while it ran: ${commit}.`);
-    });
-
-    test('the reply of another action is named only if that has the same key', () => {
-      expect(story(4, [4, 18])).toBe(quiet);
-      expect(story(3, [3, 18])).toBe(
-        'On its path while it ran: deposit 18, on the same key, lost the reply to COMMIT (lost-reply api-1 → db).',
-      );
-    });
-
-    test('numbers that are not ids of running actions leave the doubt', () => {
-      expect(story(4, [1999])).toContain("may have been another's");
-    });
-  });
-
   test('a duplicate names the fault that hit a worker after the reply', () => {
     const { story } = told('took-effect-twice', [17], [own, kill('worker', 150)])!;
     expect(story![1]).toBe(`${quiet} First on its path afterwards: kill of worker, 38 ms later.`);
@@ -201,13 +175,6 @@ describe('without its calls', () => {
       expect(story('acknowledged-but-lost', ids.slice(3), ...faults)).toMatch(
         /one nemesis at a time\.$/,
       );
-    });
-
-    test("a worker's lost reply belongs to the ended action whose id it has", () => {
-      const late = ids.map((id, at) => [900 + 1000 * at, 'worker', 'db', 'INSERT', [id]] as const);
-      expect(
-        story('took-effect-twice', [...ids, 17, 18, 19], lostReplies(...late.slice(0, 3))),
-      ).toMatch(/^0.79 s later: the reply to INSERT was lost .* 100 % .* 0 %/);
     });
   });
 

@@ -37,7 +37,7 @@ export interface FaultHit {
   readonly whose?: 'own' | 'same key';
 }
 
-interface Connection extends Pick<LostReply, 'from' | 'to' | 'request' | 'numbers'> {
+interface Connection extends Pick<LostReply, 'from' | 'to' | 'request'> {
   /** The actions whose ids the request contains. */
   readonly owners?: readonly PerformedAction[];
 }
@@ -62,7 +62,7 @@ export function faultHitsIn({ history, nodes, injected }: StoryInput): FaultHit[
 }
 
 function ofLostReply(
-  { atNs, from, to, request = 'a request', numbers }: LostReply,
+  { atNs, from, to, request = 'a request' }: LostReply,
   originNs: number,
 ): FaultHit {
   const name = `lost-reply ${from} → ${to}`;
@@ -71,7 +71,7 @@ function ofLostReply(
     ...instant(atNs - originNs),
     name,
     text,
-    connection: { from, to, request, ...present({ numbers }) },
+    connection: { from, to, request },
   };
 }
 

@@ -38,10 +38,8 @@ export function withOwners(
     if (owner !== undefined) return { ...faultHit, connection: { ...connection, owners: [owner] } };
     // Otherwise every number that the request or its transaction sent may be an action's id.
     const sent = isGuess ? [] : transaction.flatMap((each) => valuesOf(each).sent);
-    const { from, to, numbers: recorded = [] } = connection;
-    // The history's `numbers` are less exact, and count only in a run without a wire log.
-    const numbers = statements.length > 0 ? sent.map(([, value]) => Number(value)) : recorded;
-    const named = numbers.flatMap((number) => byId.get(number) ?? []);
+    const { from, to } = connection;
+    const named = sent.flatMap(([, value]) => byId.get(Number(value)) ?? []);
     const running = named.filter(
       ({ node, callNs, returnNs }) =>
         (node === from || node === to) && callNs <= fromNs && fromNs <= returnNs,

@@ -74,19 +74,3 @@ test('replies beyond the limit of the list are still counted', () => {
   for (let i = 0; i <= listedMax; i++) connect().ask('GET a');
   expect(dropper.stop()).toMatchObject({ count: listedMax + 1, listed: { length: listedMax } });
 });
-
-test('lists the requests of a lost reply with their transaction, and no earlier ones', () => {
-  let fraction = 1;
-  const world = { nowNs: () => 7, fraction: () => fraction, listsRequests: true };
-  const dropper = new ReplyDropper(world);
-  dropper.start([link], { mode: 'reset', share: 0.1 });
-  const first = tapWith([dropper], { connection: 1 });
-  const second = tapWith([dropper], { connection: 2 });
-  for (const command of ['GET a', 'MULTI', 'INCR b']) first.ask(command);
-  for (const command of ['MULTI', 'INCR c', 'EXEC']) second.ask(command);
-  fraction = 0;
-  first.ask('EXEC');
-  second.ask('GET d');
-  const texts = dropper.stop().listed.map(({ requests }) => requests!.map(({ text }) => text));
-  expect(texts).toEqual([['MULTI', 'INCR b', 'EXEC'], ['GET d']]);
-});

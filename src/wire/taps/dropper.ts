@@ -1,10 +1,8 @@
 /** The policy of `lost-reply`: decides which replies are lost, and lists them. */
 import { type Link, linkName } from '../../core/model/ids.ts';
 import type { LostReply } from '../../core/faults/lost-replies.ts';
-import type { Redactable } from '../protocols/common/redaction.ts';
 import type { DroppedReplies, ReplyFault } from '../../core/seams/runtime.ts';
 import type { OpenExchange, Policy, ReplyDecision, WireReply } from './policy.ts';
-import { TransactionRequests } from './transaction-requests.ts';
 
 /** The most replies that one fault lists. */
 export const listedMax = 1000;
@@ -19,17 +17,6 @@ export interface DropperWorld {
   nowNs(): number;
   /** A random number from 0 up to 1, for a reply that arrives on the link now. */
   fraction(link: Link): number;
-  /** Whether each listed reply gets its `requests`. */
-  readonly listsRequests?: boolean;
-}
-
-export interface ListedReply extends LostReply {
-  /** The request, and those before it in its transaction. Not redacted, so never recorded. */
-  readonly requests?: readonly Redactable[];
-}
-
-export interface ListedReplies extends DroppedReplies {
-  readonly listed: readonly ListedReply[];
 }
 
 export class ReplyDropper implements Policy {
@@ -37,9 +24,7 @@ export class ReplyDropper implements Policy {
   #fault: ReplyFault | undefined;
   #links: ReadonlySet<string> = new Set();
   #count = 0;
-  #listed: ListedReply[] = [];
-  /** Filled only during a fault, so that a link without one pays nothing. */
-  readonly #transactions = new TransactionRequests();
+  #listed: LostReply[] = [];
   /** The functions that reset the connections that hang after a lost reply. */
   #hanging: (() => void)[] = [];
 
@@ -58,19 +43,17 @@ export class ReplyDropper implements Policy {
   }
 
   /** Ends the fault, and resets the connections that hang. */
-  stop(): ListedReplies {
+  stop(): DroppedReplies {
     const dropped = { count: this.#count, listed: this.#listed };
     this.#fault = undefined;
     this.#count = 0;
     this.#listed = [];
-    this.#transactions.clear();
     for (const reset of this.#hanging.splice(0)) reset();
     return dropped;
   }
 
   reply(reply: WireReply): ReplyDecision | undefined {
     if (this.#fault === undefined) return undefined;
-    if (this.#world.listsRequests === true) this.#transactions.add(reply.requests);
     // Some requests lose their replies at a separate rate: commits, or all durable requests if the
     // fault sets `durableShare`.
     const isChosen = this.#fault.durableShare === undefined ? commits : isDurable;
@@ -79,7 +62,7 @@ export class ReplyDropper implements Policy {
   }
 
   /** Decides whether this reply is lost. If so, records it and breaks the connection. */
-  loses(reply: Omit<WireReply, 'requests'> & Partial<WireReply>, isCommit: boolean): boolean {
+  loses(reply: Omit<WireReply, 'requests'>, isCommit: boolean): boolean {
     const { link, brief, reset } = reply;
     if (this.#fault === undefined || !this.#links.has(linkName(link))) return false;
     const { share, durableShare = share * commitFactor, alsoCloses } = this.#fault;
@@ -88,9 +71,7 @@ export class ReplyDropper implements Policy {
     if (++this.#count <= listedMax) {
       const { from, to } = link;
       const request = brief();
-      const requests = reply.requests ? this.#transactions.of(reply.requests) : [];
-      const sent = { ...(request && { request }), ...(requests.length > 0 && { requests }) };
-      this.#listed.push({ atNs: this.#world.nowNs(), from, to, mode, ...sent });
+      this.#listed.push({ atNs: this.#world.nowNs(), from, to, mode, ...(request && { request }) });
     }
     if (mode === 'hang') this.#hanging.push(reset);
     else reset(mode === 'close');
