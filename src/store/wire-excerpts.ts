@@ -4,9 +4,7 @@
  * exchange's `action` is the id of the client's action that caused it, if that is known.
  */
 import { join } from 'node:path';
-import type { SentCall } from '../core/model/simulated-record.ts';
 import { isServiceCall } from '../wire/protocols/registry.ts';
-import { redactExchange } from '../wire/redact-exchange.ts';
 import { briefOf } from '../wire/brief.ts';
 import type { Exchange } from '../core/model/exchange.ts';
 import { runFiles } from './run-folder.ts';
@@ -14,25 +12,18 @@ import { writeRedactedJson } from './simulated-record.ts';
 
 const exchangesMax = 5000;
 
-/** Writes the calls of the actions `ids`. */
-export function writeCalls(
-  folder: string,
-  calls: readonly SentCall[],
-  ids: readonly number[],
-): void {
-  const wanted = calls.filter(({ exchange }) => isOfActions(exchange, ids));
-  writeRedactedJson(join(folder, runFiles.calls), wanted.slice(0, exchangesMax).map(recordOf));
-}
-
 /**
- * Writes the exchanges of the actions `ids` that are not HTTP. A statement without an action is
- * included if one of its parameters is such an id. `log` must be redacted already.
+ * Writes the exchanges of the actions `ids` as calls, and those that are not HTTP as statements
+ * too. A statement without an action is included if one of its parameters is such an id. `log` must
+ * be redacted already.
  */
-export function writeStatements(
+export function writeExcerpts(
   folder: string,
   log: readonly Exchange[],
   ids: readonly number[],
 ): void {
+  const calls = log.filter((exchange) => isOfActions(exchange, ids));
+  writeRedactedJson(join(folder, runFiles.calls), calls.slice(0, exchangesMax).map(callOf));
   const statements = log.flatMap((exchange) => {
     const { protocol = 'http', frames, ...rest } = exchange;
     const mentions = rest.action === undefined ? mentionedIn(exchange, ids) : undefined;
@@ -50,11 +41,11 @@ const isOfActions = ({ action }: Exchange, ids: readonly number[]): boolean =>
 const mentionedIn = ({ parameters }: Exchange, ids: readonly number[]): number | undefined =>
   ids.find((id) => parameters.includes(`${id}`) || parameters.includes(`'${id}'`));
 
-/** Converts a call to a record of `calls.json`. */
-function recordOf({ exchange, sentNs, hasArrived, end, endedNs }: SentCall): object {
-  const { action, from, to, protocol, text, frames, result: reply } = redactExchange(exchange);
+/** Converts an exchange to a record of `calls.json`. */
+function callOf(exchange: Exchange): object {
+  const { action, from, to, protocol, text, frames, arrivedNs, heldNs = 0, endedNs } = exchange;
   const request = protocol === undefined ? text : briefOf(protocol, text);
-  const arrivedNs = hasArrived ? exchange.arrivedNs : undefined;
-  const times = { sentNs, arrivedNs, answeredNs: exchange.endedNs, endedNs };
-  return { action, from, to, request, place: frames?.[0], ...times, reply, end };
+  const times = { sentNs: arrivedNs - heldNs, arrivedNs, answeredNs: endedNs, endedNs };
+  const end = exchange.isReplyLost ? 'reset' : endedNs === undefined ? 'open' : 'replied';
+  return { action, from, to, request, place: frames?.[0], ...times, reply: exchange.result, end };
 }

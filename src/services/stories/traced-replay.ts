@@ -15,7 +15,7 @@ import { shownIds } from './action.ts';
 import { withWireNotes } from './wire/notes.ts';
 import type { StoryInput } from '../../judge/stories/story-input.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
-import { writeCalls, writeStatements } from '../../store/wire-excerpts.ts';
+import { writeExcerpts } from '../../store/wire-excerpts.ts';
 import { readWireLog } from '../../store/wire-log.ts';
 import { WireLogWriter } from '../../store/wire-writer.ts';
 
@@ -37,13 +37,7 @@ export async function withWireLog(verdict: VerdictFile, run: SimulatedRun): Prom
    * diverges.
    */
   const replay = async (ids: readonly number[]) => {
-    const {
-      result: isSame,
-      exchanges,
-      calls,
-      unread,
-      withFrames,
-    } = await traceCalls(ids, run.replay);
+    const { result: isSame, exchanges, unread, withFrames } = await traceCalls(ids, run.replay);
     if (!isSame) return undefined;
     const log = new WireLogWriter(folder);
     for (const link of unread) log.addUnread(link);
@@ -52,9 +46,7 @@ export async function withWireLog(verdict: VerdictFile, run: SimulatedRun): Prom
     const wire = readWireLog(folder);
     const explained = explainFindings(verdict, { ...input, wire });
     const logged = wire?.between(-Infinity, Infinity) ?? [];
-    const shownActions = findingsAboutActions(explained).flatMap(shownIds);
-    writeCalls(folder, calls, shownActions);
-    writeStatements(folder, logged, shownActions);
+    writeExcerpts(folder, logged, findingsAboutActions(explained).flatMap(shownIds));
     return { verdict: explained, withFrames };
   };
 

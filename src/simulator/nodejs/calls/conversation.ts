@@ -12,7 +12,6 @@
  */
 import type { Writable } from '../../../core/data/writable.ts';
 import type { Link } from '../../../core/model/ids.ts';
-import type { CallEnd } from '../../../core/model/simulated-record.ts';
 import type { Exchange, UnreadLink } from '../../../core/model/exchange.ts';
 import type { OpenExchange } from '../../../wire/taps/policy.ts';
 import { type Chunk, Tap } from '../../../wire/taps/tap.ts';
@@ -23,8 +22,6 @@ export interface Recording {
   nowNs: () => number;
   /** In the order in which they reached their receivers. */
   readonly calls: TracedCall[];
-  /** In the order in which they were sent, including those that never arrived. */
-  readonly sentCalls: TracedCall[];
   /** The links with traffic that dsp could not parse. */
   readonly unread: UnreadLink[];
   /** How many promises and connections the run has created so far. */
@@ -53,9 +50,6 @@ export interface TracedCall {
   readonly writer: Writer;
   /** How many promises the run had created when the request was sent. */
   readonly promises: number;
-  readonly sentNs: number;
-  /** How and when it ended for its sender. */
-  end?: { readonly kind: CallEnd; readonly atNs: number };
   /** The session that the server has named in a deadlock. */
   blockedBy?: number | undefined;
   reply?: Reply;
@@ -119,20 +113,12 @@ export class Conversation {
     const { requests } = this.tap.fromSender(bytes);
     const endOffset = (this.#bytes.sent += bytes.length);
     this.#writes.push({ endOffset, action: requests[0]?.exchange.action ?? writer.action });
-    for (const request of requests) this.#send({ ...request, request }, writer);
-    if (this.#isUnknownProtocol && bytes.length > 0)
-      this.#send({ exchange: this.#unparsed(firstWord(bytes)), endOffset }, writer);
-  }
-
-  /** The connection could not be opened. The attempt counts as a call that never arrives. */
-  refused(writer: Writer): void {
-    this.#send({ exchange: this.#unparsed('connect'), endOffset: 0 }, writer);
-    this.ended('refused');
-  }
-
-  /** The sender stops waiting for its calls. The first reason counts. */
-  ended(kind: CallEnd): void {
-    this.#setEnd(this.#waitingCalls(), kind);
+    const origin = { writer, promises: this.#recording.promises };
+    for (const request of requests) this.#inTransit.push({ ...request, request, ...origin });
+    if (!this.#isUnknownProtocol || bytes.length === 0) return;
+    const sent = { text: firstWord(bytes), parameters: [], arrivedNs: 0 };
+    const exchange = { ...this.#link, connection: this.number, ...sent };
+    this.#inTransit.push({ exchange, endOffset, ...origin });
   }
 
   /**
@@ -192,41 +178,17 @@ export class Conversation {
   received(length: number): Reply | undefined {
     const [first, second] = this.#replies;
     this.#bytes.received += length;
-    for (const { calls } of takeUpTo(this.#replies, this.#bytes.received)) {
+    for (const { calls } of takeUpTo(this.#replies, this.#bytes.received))
       for (const { exchange } of calls) delete exchange.isReplyLost;
-      this.#setEnd(calls, 'replied');
-    }
     const isMerged = second !== undefined && this.#bytes.received > first!.endOffset;
     return first === undefined || isMerged ? undefined : this.#read(first);
   }
 
   /** The sender sees the connection close. Its requests may still arrive and be handled. */
-  closed(isReset: boolean): Reply | undefined {
-    const calls = this.#waitingCalls();
-    this.#setEnd(calls, isReset ? 'reset' : 'closed');
+  closed(): Reply | undefined {
+    const unread = this.#replies.flatMap(({ calls }) => calls);
+    const calls = [...unread, ...this.#running.values(), ...this.#inTransit];
     return calls.length === 0 ? undefined : this.#read({ calls, endOffset: 0, settled: [] });
-  }
-
-  #send(request: Pick<TracedCall, 'exchange' | 'request' | 'endOffset'>, writer: Writer): void {
-    const { promises, nowNs, sentCalls } = this.#recording;
-    const call = { ...request, writer, promises, sentNs: nowNs() };
-    this.#inTransit.push(call);
-    sentCalls.push(call);
-  }
-
-  /** An exchange that the tap has not parsed. */
-  #unparsed(text: string): Exchange {
-    return { ...this.#link, connection: this.number, text, parameters: [], arrivedNs: 0 };
-  }
-
-  /** The calls whose replies the sender has not read, the oldest first. */
-  #waitingCalls(): TracedCall[] {
-    const answered = this.#replies.flatMap(({ calls }) => calls);
-    return [...answered, ...this.#running.values(), ...this.#inTransit];
-  }
-
-  #setEnd(calls: readonly TracedCall[], kind: CallEnd): void {
-    for (const call of calls) call.end ??= { kind, atNs: this.#recording.nowNs() };
   }
 
   /** Records that the sender reads this reply now. */

@@ -8,7 +8,6 @@
  */
 import { promiseHooks } from 'node:v8';
 import { present } from '../../../core/data/present.ts';
-import type { SentCall } from '../../../core/model/simulated-record.ts';
 import type { Exchange, UnreadLink } from '../../../core/model/exchange.ts';
 import { causes, captureFrames, type Tracer } from './cause.ts';
 import type { TracedCall, CallOwner } from './conversation.ts';
@@ -18,8 +17,6 @@ interface Traced<T> {
   readonly result: T;
   /** Not redacted. */
   readonly exchanges: readonly Exchange[];
-  /** The same requests, and those that never arrived, in the order in which they were sent. */
-  readonly calls: readonly SentCall[];
   /** The links with traffic that dsp could not parse. */
   readonly unread: readonly UnreadLink[];
   /** The actions that have stack frames: the requested ones, and the first ones of the run. */
@@ -46,7 +43,6 @@ export async function traceCalls<T>(
     frames: new ApplicationFrames(),
     nowNs: () => 0,
     calls: [],
-    sentCalls: [],
     unread: [],
     conversations: new Map(),
     promises: 0,
@@ -54,11 +50,9 @@ export async function traceCalls<T>(
   };
   using _ = watchPromises(tracer);
   const result = await causes.run({ tracer }, () => run((nowNs) => void (tracer.nowNs = nowNs)));
-  const arrived = new Map(tracer.calls.map((call) => [call, exchangeOf(call)]));
   return {
     result,
-    exchanges: [...arrived.values()],
-    calls: tracer.sentCalls.map((call) => sentCallOf(call, arrived.get(call))),
+    exchanges: tracer.calls.map(exchangeOf),
     unread: tracer.unread,
     withFrames: tracer.wanted,
   };
@@ -107,18 +101,6 @@ function exchangeOf(call: TracedCall): Exchange {
     ...present({ action, frames: keepsWriterFrames ? writer.frames : frames }),
     ...exchange,
   };
-}
-
-/** `arrived` is the call's exchange, if the receiver has read it. */
-function sentCallOf(call: TracedCall, arrived: Exchange | undefined): SentCall {
-  const exchange = arrived ?? exchangeOf(call);
-  const sent = { exchange, sentNs: call.sentNs, hasArrived: arrived !== undefined };
-  if (call.end !== undefined) return { ...sent, end: call.end.kind, endedNs: call.end.atNs };
-  // No read completes a reply that ends with its connection, or one that dsp has replaced.
-  const isReplied = exchange.endedNs !== undefined && exchange.isReplyLost !== true;
-  return isReplied
-    ? { ...sent, end: 'replied', endedNs: exchange.endedNs }
-    : { ...sent, end: 'open', endedNs: undefined };
 }
 
 /**

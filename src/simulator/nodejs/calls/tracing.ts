@@ -30,7 +30,6 @@ export function watchDialled(host: string): SocketWatch | undefined {
   const tracer = causes.getStore()?.tracer;
   if (tracer === undefined) return undefined;
   let conversation: Conversation | undefined;
-  let isOpen = false;
   // The owner of the latest write. Data that completes no call, such as the reply to a login or a
   // `PREPARE`, is handled on behalf of this writer.
   let lastWriter = currentWriter();
@@ -51,28 +50,20 @@ export function watchDialled(host: string): SocketWatch | undefined {
     },
     around: (events) => ({
       ...events,
-      opened() {
-        isOpen = true;
-        handle(undefined, () => events.opened!());
-      },
+      opened: () => handle(undefined, () => events.opened!()),
       frame(frame: Frame) {
         const length = lengthOf(frame);
         // A frame without bytes ends or resets the stream.
-        const isReset = isStreamPart(frame) && frame.isReset === true;
-        const reply = length > 0 ? conversation?.received(length) : conversation?.closed(isReset);
+        const reply = length > 0 ? conversation?.received(length) : conversation?.closed();
         handle(reply, () => events.frame(frame));
       },
-      closed(reason: string) {
-        if (!isOpen) conversation?.refused(lastWriter);
-        handle(conversation?.closed(reason === 'reset'), () => events.closed(reason));
-      },
+      closed: (reason: string) => handle(conversation?.closed(), () => events.closed(reason)),
     }),
     wrote(bytes) {
       if (conversation === undefined) return;
       lastWriter = host === clientsHost ? {} : currentWriter();
       conversation.sent(bytes, lastWriter);
     },
-    destroyed: () => conversation?.ended('abandoned'),
   };
 }
 
