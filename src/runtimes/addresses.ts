@@ -1,7 +1,6 @@
 /** Builds the map of node addresses that is passed to the functions in the user's configuration. */
 import type { NodeId } from '../core/model/ids.ts';
 import type { Deployment } from '../core/model/roles.ts';
-import { stemOf } from '../core/model/topology.ts';
 import type { AddressedCluster, ClusterSpec } from '../core/seams/runtime.ts';
 import type { NodeAddress, NodeAddresses } from '../core/seams/system.ts';
 
@@ -24,12 +23,6 @@ export function addressesByName(
     // Only a system that declares roles has `plannedRoles`, and gets entries by role name.
     if (system.plannedRoles !== undefined && !Object.hasOwn(addresses, name))
       Object.defineProperty(addresses, name, { value: withUrl(addressOf(nodes[0]!, name)) });
-  }
-  // A numbered set of services, such as `follower`, keeps its name within a larger cluster.
-  for (const node of Object.keys(addresses)) {
-    const set = stemOf(node);
-    if (system.compose?.separable.includes(set) && !Object.hasOwn(addresses, set))
-      Object.defineProperty(addresses, set, { value: addresses[node] });
   }
   return addresses;
 }

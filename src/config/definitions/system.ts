@@ -26,7 +26,6 @@ import type { RolesDefinition, SystemDefinition } from './define-system.ts';
 import { eventSourcesOf } from './event-sources.ts';
 import { externalNodes } from './external-role.ts';
 import { membersFrom, withDefaultPeers } from './members.ts';
-import { withPeerPortAliases } from './peer-port-aliases.ts';
 import { plannedRoles, rolesOf } from './roles.ts';
 import { settledOf, statusCallOf } from './status.ts';
 import { hasRoles } from './system-schema.ts';
@@ -136,10 +135,7 @@ function rolesFrom(
     services,
     separable,
   } = rolesOf(configPath, definition, folder, reading);
-  const roles = Object.entries(defined).map(([name, written]): [string, Role] => {
-    const roleDefinition = definition.stockClient
-      ? written
-      : withPeerPortAliases(written, separable ?? []);
+  const roles = Object.entries(defined).map(([name, roleDefinition]): [string, Role] => {
     const field = `${configPath}.roles.${name}`;
     const role = {
       ...roleFrom(field, roleDefinition, surroundings),
