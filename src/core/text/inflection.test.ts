@@ -21,12 +21,3 @@ test.each([
 ])('does not match %s with "%s"', (column, table) => {
   expect(referenceStem(column)).not.toBe(nounStem(table));
 });
-
-test.each([
-  ['movy', 'movies'],
-  ['warehous', 'warehouses'],
-  ['wishe', 'wishes'],
-  ['alia', 'alias'],
-])('matches %s, which older traffic scripts have, with %s', (stored, name) => {
-  expect(nounStem(stored)).toBe(nounStem(name));
-});

@@ -20,8 +20,7 @@ export const singularOf = (noun: string): string => library().singular(noun);
 export const nounStem = memoize((name): string => {
   const singular = singularOf(name.toLowerCase().replaceAll('_', ''));
   // The rules leave `canva` and `canvase`, and in a compound name `quiz` and `quizz`.
-  // Older traffic scripts have `warehous`.
-  return singularOf(library().plural(singular)).replace(/(?<=.)se$|(?<=[ao]u)s$|(?<=z)z$/, '');
+  return singularOf(library().plural(singular)).replace(/(?<=.)se$|(?<=z)z$/, '');
 });
 
 /** The stem of what a column or field refers to: that of `orders` for `order_id` and `orderIds`. */
