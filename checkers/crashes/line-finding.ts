@@ -5,7 +5,6 @@ import type { NodeLog } from '../../src/core/seams/checker.ts';
 import { messageTitle } from '../../src/core/text/log-message.ts';
 import type { StepOfFinding } from '../log-steps.ts';
 
-/** Older `--known` files match the quoted text, so its length must stay the same. */
 export const shownLengthMax = 120;
 export const findingsMax = 20;
 const titlesMax = 200;

@@ -55,9 +55,6 @@ export function checkSteps({ findings }: CheckResult): number {
   });
   for (const steps of cycles)
     for (const [at, step] of steps.entries()) {
-      // Programs may read the descriptions by their first name.
-      const { description: says, from } = step;
-      expect(step).toMatchObject({ says, from: { says: from.description } });
       expect(step.to).toEqual(steps[(at + 1) % steps.length]!.from);
       expect(step.description).toMatch(/^(T\d|one client)/);
       const isOrder = step.because === 'process' || step.because === 'realtime';

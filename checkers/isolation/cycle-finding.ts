@@ -1,5 +1,4 @@
 /** Converts a cycle for the report: transactions, and the reason for each dependency. */
-import { withSays } from '../../src/core/model/described.ts';
 import type {
   DependencyName,
   IsolationCycle,
@@ -44,7 +43,7 @@ export function describeCycle(
     const after = words.transaction(to);
     return Object.assign({ from: before, to: after, because: kindNames.get(kind)! }, evidence);
   });
-  return { steps: steps.map(withSays) };
+  return { steps };
 }
 
 function evidenceOf(

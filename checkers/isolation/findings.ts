@@ -4,7 +4,6 @@
  * Transactions, keys and mops (micro-operations: single reads and writes) are numbers that index
  * the columns of `Transactions`. An item is the number of one value of one key.
  */
-import { withSays } from '../../src/core/model/described.ts';
 import type { IsolationTransaction } from '../../src/core/findings/isolation.ts';
 import { describeAtom } from '../linearizability/models/values.ts';
 import type { TransactionKind } from './read-transactions.ts';
@@ -98,16 +97,15 @@ export function transactionFormatter(
     value,
     found,
     verb,
-    transaction: (t) =>
-      withSays({
-        invokeIndex: invocationOf(txns, t),
-        completeIndex: completionIndexOf(txns, t),
-        process: txns.processNames[txns.process[t]!]!,
-        outcome: (['ok', 'fail', 'info'] as const)[txns.outcome[t]!]!,
-        description: Array.from({ length: txns.first[t + 1]! - txns.first[t]! }, (_, i) =>
-          describeMop(txns.first[t]! + i),
-        ).join(' · '),
-      }),
+    transaction: (t) => ({
+      invokeIndex: invocationOf(txns, t),
+      completeIndex: completionIndexOf(txns, t),
+      process: txns.processNames[txns.process[t]!]!,
+      outcome: (['ok', 'fail', 'info'] as const)[txns.outcome[t]!]!,
+      description: Array.from({ length: txns.first[t + 1]! - txns.first[t]! }, (_, i) =>
+        describeMop(txns.first[t]! + i),
+      ).join(' · '),
+    }),
   };
 }
 

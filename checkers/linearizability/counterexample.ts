@@ -170,7 +170,6 @@ function describe(
   isSupporting: boolean,
 ): CounterexampleOperation {
   const operation = problem.operations[number]!;
-  const description = problem.model.describeCall(problem.calls[number], operation.outcome);
   return {
     invokeIndex: operation.invokeIndex,
     completeIndex: operation.completeIndex,
@@ -178,8 +177,7 @@ function describe(
     callNs: operation.callNs,
     returnNs: operation.outcome === 'info' ? undefined : operation.returnNs,
     outcome: operation.outcome,
-    description,
-    says: description,
+    description: problem.model.describeCall(problem.calls[number], operation.outcome),
     ...(isSupporting ? { supporting: true } : {}),
   };
 }

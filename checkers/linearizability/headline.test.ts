@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { titleFromSummary } from '../../src/core/findings/finding-title.ts';
 import { check } from './check.fixture.ts';
 import { linearizable } from './checker.ts';
 import { historyFrom } from './histories.fixture.ts';
@@ -47,7 +46,6 @@ test('a value that comes back during its write is named, and keeps its title', a
     title: 'contradiction',
     summary: 'a write took effect twice, or a read was stale: 1 came back after 2 had replaced it',
   });
-  expect(titleFromSummary(finding!.type, finding!.summary)).toBe('contradiction');
   expect(finding!.story).toContain(
     'Read → 1 by client 3 (operation 6) contradicts read → 1 by client 1 (operation 2), read → 2 by client 2 (operation 4).',
   );

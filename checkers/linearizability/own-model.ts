@@ -11,7 +11,7 @@
  * effects to leave out unknown operations.
  */
 import { inspect } from 'node:util';
-import { type Described, descriptionOf } from '../../src/core/model/described.ts';
+import { type Described, refuseSays } from '../../src/core/model/described.ts';
 import { usageError } from '../../src/core/errors.ts';
 import { type Effect, illegal, type Model } from './model.ts';
 import { outcomeSuffix } from './models/values.ts';
@@ -28,8 +28,9 @@ export type OwnModel<State = unknown, Call = unknown> = Omit<
 
 /** Throws a `usage` error, immediately or later, for a model that contradicts itself. */
 export function ownModel(model: OwnModel): Model {
+  refuseSays(model.name, 'model', model);
   const descriptions: Pick<Model, Words | 'description'> = {
-    description: descriptionOf(model) ?? 'a custom model',
+    description: model.description ?? 'a custom model',
     describeCall: (call, outcome) =>
       model.describeCall?.(call, outcome) ?? `${shown(call)}${outcomeSuffix(outcome)}`,
     describeState: (state) => model.describeState?.(state) ?? shown(state),

@@ -5,6 +5,7 @@
  */
 import { z } from 'zod';
 import { coverageSchema } from '../runtimes/coverage/totals.ts';
+import { migrateRow } from '../store/migrations/findings.ts';
 import { checksSchema, planSchema, stabilitySchema } from '../store/plan-schema.ts';
 import {
   amount,
@@ -19,7 +20,6 @@ import {
 import {
   assertionFields,
   countsSchema,
-  findingName,
   goalsSchema,
   verdictFields,
 } from '../store/verdict-schema.ts';
@@ -79,7 +79,6 @@ const failureKindsSchema = z.array(
     fingerprint: text,
     summary: text,
     otherFaults: stringList.exactOptional(),
-    formerFingerprints: stringList.exactOptional(),
   }),
   'a list of objects',
 );
@@ -89,7 +88,7 @@ export const rowSchema: z.ZodType<CampaignRow> = object({
   cell: text,
   seed: text,
   checker: text.exactOptional(),
-  finding: findingName.exactOptional(),
+  finding: text.exactOptional(),
   failureKinds: failureKindsSchema.exactOptional(),
   warnings: failureKindsSchema.exactOptional(),
   counts: countsSchema.exactOptional(),
@@ -101,4 +100,4 @@ export const rowSchema: z.ZodType<CampaignRow> = object({
   folder: text.exactOptional(),
   isEased: flag.exactOptional(),
   replay: text,
-});
+}).transform(migrateRow);

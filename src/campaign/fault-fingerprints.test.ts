@@ -38,13 +38,13 @@ test('only its own line excuses a split brain, whatever the fault', () => {
   expect(isExcused(`${loss} [with two writers]`, afterPartition!)).toBe(true);
 });
 
-test('a failed assertion has one line for all faults, and keeps its lines of 1.3.0', () => {
+test('a failed assertion has one line for all faults, which replaces a line for one of them', () => {
   const line = 'invalid log-patterns log-pattern panic: x';
   const crash = { type: 'log-pattern', title: 'panic: x', summary: '', faults: ['kill'] };
   const kind = kindOfFinding('log-patterns', crash);
   expect(kind.fingerprint).toBe(line);
-  expect(isExcused(`${line} [after kill]`, kind)).toBe(true);
-  expect(isExcused('invalid log-patterns log-pattern panic: y [after kill]', kind)).toBe(false);
+  expect(isExcused(`${line} [after kill]`, kind)).toBe(false);
+  expect(mayStandFor(`${line} [after kill]`, kind)).toBe(true);
 });
 
 test.for<[string, boolean]>([

@@ -11,7 +11,7 @@
 import { present } from '../core/data/present.ts';
 import { followsCrash } from '../core/findings/distinct-findings.ts';
 import { afterFault, causeOf, clusterStateTexts } from '../core/findings/finding-cause.ts';
-import { titleFromSummary, titleOf } from '../core/findings/finding-title.ts';
+import { titleOf } from '../core/findings/finding-title.ts';
 import { unfinishedCheck } from '../core/findings/unfinished-check.ts';
 import { isWarning, type CheckResult, type Finding } from '../core/findings/verdict.ts';
 import { messageTitle } from '../core/text/log-message.ts';
@@ -23,8 +23,6 @@ export interface FailureKind {
   readonly fingerprint: string;
   /** One sentence about its first occurrence in the run. */
   readonly summary: string;
-  /** The names that earlier versions gave this very failure. */
-  readonly formerFingerprints?: readonly string[];
   /** The other families of faults in its step, any of which may have been enough. */
   readonly otherFaults?: readonly string[];
 }
@@ -33,7 +31,6 @@ export type BriefFinding = Pick<
   Finding,
   | 'type'
   | 'title'
-  | 'formerTitles'
   | 'scope'
   | 'kind'
   | 'warning'
@@ -97,16 +94,11 @@ function distinct(kinds: readonly FailureKind[]): FailureKind[] {
     const otherFaults = first!.otherFaults?.filter((family) =>
       later.every((kind) => kind.otherFaults?.includes(family)),
     );
-    const former = [first!, ...later].flatMap((kind) => kind.formerFingerprints ?? []);
-    const formerFingerprints = former.length === 0 ? undefined : [...new Set(former)];
-    return { ...first!, ...present({ otherFaults, formerFingerprints }) };
+    return { ...first!, ...present({ otherFaults }) };
   });
 }
 
-/**
- * Derives a kind from the verdict's fields alone, for a run whose checks are unavailable: it
- * crashed, or an earlier version wrote its row.
- */
+/** Derives a kind from the verdict's fields alone, for a run whose checks are unavailable. */
 export function kindFromVerdict(
   run: VerdictFields & { readonly checker?: string; readonly finding?: string },
 ): FailureKind {
@@ -114,13 +106,7 @@ export function kindFromVerdict(
   if (verdict === 'error')
     return failureKind(summary, verdict, run.errorCode ?? 'harness', messageTitle(summary));
   const type = verdict === 'unknown' ? run.reason : (run.finding ?? run.kind);
-  return failureKind(
-    summary,
-    verdict,
-    checker,
-    type ?? verdict,
-    titleFromSummary(type ?? '', summary),
-  );
+  return failureKind(summary, verdict, checker, type ?? verdict);
 }
 
 /** The first word of a fingerprint: a verdict, `warning` or `unreached`. */
@@ -146,11 +132,11 @@ const withCause = (fingerprint: string, cause: string | undefined): string =>
 
 /** The lines that excuse this failure. Only a user writes `[after any]`. */
 export function namesOf(kind: FailureKind): string[] {
-  const { fingerprint, otherFaults = [], formerFingerprints = [] } = kind;
+  const { fingerprint, otherFaults = [] } = kind;
   if (stateSuffix.test(fingerprint)) return [fingerprint];
   const families = [...otherFaults, 'any'];
   const afterFaults = families.map((family) => withCause(fingerprint, afterFault(family)));
-  return [fingerprint, ...afterFaults, ...formerFingerprints];
+  return [fingerprint, ...afterFaults];
 }
 
 /**
@@ -175,16 +161,6 @@ export function mayStandFor(line: string, { fingerprint }: FailureKind): boolean
  * apart from a server that hangs, so that listing one in `--known` does not excuse the other.
  */
 const afterCrash = ' after a crash';
-
-/** Adds the title to a kind from an older row, which was written without one. */
-export const withTitle = (kind: FailureKind): FailureKind =>
-  kind.fingerprint.endsWith(' not-linearizable')
-    ? failureKind(
-        kind.summary,
-        kind.fingerprint,
-        titleFromSummary('not-linearizable', kind.summary),
-      )
-    : kind;
 
 /** Collapses white space and escapes invisible characters, so that the text is one line. */
 export const normalFingerprint = (text: string): string =>
@@ -234,33 +210,20 @@ export function kindOfFinding(
   const isAfterCrash = followsCrash(checker, finding, run?.checks ?? []);
   const kind = titledKind('invalid', checker, finding, isAfterCrash ? afterCrash : '');
   const { faults = [], clusterState } = finding;
-  if (faults.length === 0 && clusterState === undefined) return kind;
-  const cause = causeOf(finding, isAfterCrash);
-  const fingerprint = withCause(kind.fingerprint, cause);
-  if (clusterState !== undefined) return { fingerprint, summary: kind.summary };
-  const formerNames = [
-    ...(kind.formerFingerprints ?? []),
-    ...(cause === undefined ? [kind.fingerprint] : []),
-  ].flatMap((name) => faults.map((family) => withCause(name, afterFault(family))));
   return {
-    fingerprint,
+    fingerprint: withCause(kind.fingerprint, causeOf(finding, isAfterCrash)),
     summary: kind.summary,
-    ...(faults.length > 1 && { otherFaults: faults.slice(1) }),
-    ...(formerNames.length > 0 && { formerFingerprints: formerNames }),
+    ...(clusterState === undefined && faults.length > 1 && { otherFaults: faults.slice(1) }),
   };
 }
 
-function titledKind(
+const titledKind = (
   verdict: string,
   checker: string,
   finding: Omit<BriefFinding, 'kind'>,
   suffix = '',
-): FailureKind {
-  const kindWith = (title: string): FailureKind =>
-    failureKind(finding.summary, verdict, checker, finding.type, title, suffix);
-  const formerFingerprints = finding.formerTitles?.map((title) => kindWith(title).fingerprint);
-  return { ...kindWith(scopedTitleOf(finding)), ...(formerFingerprints && { formerFingerprints }) };
-}
+): FailureKind =>
+  failureKind(finding.summary, verdict, checker, finding.type, scopedTitleOf(finding), suffix);
 
 const failureKind = (summary: string, ...words: readonly string[]): FailureKind => ({
   fingerprint: normalFingerprint(words.join(' ')),

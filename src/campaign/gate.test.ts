@@ -115,7 +115,7 @@ describe('a known crash', () => {
     ]);
   });
 
-  test('of an earlier version, without a title, can be shrunk', async () => {
+  test('without a title can be shrunk', async () => {
     const run = runOf(await crash());
     const findings = run.findings.map(({ type, kind, summary, entries }) => ({
       type,

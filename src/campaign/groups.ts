@@ -3,7 +3,7 @@
  * several kinds of failure is in several groups.
  */
 import { present } from '../core/data/present.ts';
-import { kindFromVerdict, withTitle, verdictIn, type FailureKind } from './fingerprint.ts';
+import { kindFromVerdict, verdictIn, type FailureKind } from './fingerprint.ts';
 import type { CampaignRow } from './row.ts';
 
 export type GroupedRun = Omit<CampaignRow, 'wallSeconds' | 'cpuSeconds'>;
@@ -38,9 +38,8 @@ export const kindsOfRun = (run: GroupedRun): readonly FailureKind[] => [
 function failuresOf(run: GroupedRun): readonly FailureKind[] {
   if (run.verdict === 'valid') return [];
   const kinds = run.failureKinds?.filter((kind) => !isSweepStop(kind, run)) ?? [];
-  // A run that crashed, or a row of an earlier version, lists no kinds, so derive one from its
-  // verdict.
-  return kinds.length > 0 ? kinds.map(withTitle) : [kindFromVerdict(run)];
+  // A run that crashed lists no kinds, so derive one from its verdict.
+  return kinds.length > 0 ? kinds : [kindFromVerdict(run)];
 }
 
 /**

@@ -10,7 +10,7 @@ import { invalidRun } from '../../test/support/judged-run.ts';
 import { gateStatus } from '../cli/gate-status.ts';
 import { junitXml } from '../report/text/junit.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
-import { failureKindsOf, kindFromVerdict } from './fingerprint.ts';
+import { failureKindsOf } from './fingerprint.ts';
 import { groupLine } from './groups.ts';
 import { campaignJunit } from './junit.ts';
 import { junitGate, readPolicy, type FailurePolicy } from './policy.ts';
@@ -76,12 +76,6 @@ test.each([
   },
 );
 
-test('a row without titles joins the group of its title', () => {
-  const failureKinds = [{ fingerprint: anyTitle, summary: 'stale read of key 9' }];
-  const { groups } = summaryOf(undefined, [failed(), { ...failed(), failureKinds }]);
-  expect(groups).toMatchObject([{ fingerprint: stale, runs: 2 }]);
-});
-
 test('the junit.xml of a run fails only for what is not excused', () => {
   const xml = (policy?: FailurePolicy): string =>
     junitXml([invalidRun('stale read')], junitGate(policy));
@@ -107,14 +101,6 @@ test.each([
   };
   expect(junitXml([{ ...invalidRun(''), verdict: file }]).includes('<error')).toBe(fails);
   expect(failureKindsOf(file).some((kind) => kind.fingerprint.includes('converged'))).toBe(fails);
-});
-
-test('a log line is matched by its words', () => {
-  const summary = 'node n2 wrote on line 7 of stderr.log: panic: index 0x1f out of range';
-  expect(
-    kindFromVerdict({ verdict: 'invalid', checker: 'logs', finding: 'log-pattern', summary })
-      .fingerprint,
-  ).toBe('invalid logs log-pattern panic: index _ out of range');
 });
 
 test.each(['utf8', 'utf16le'] as const)('known failures pass, from a file in %s', (encoding) => {

@@ -23,7 +23,7 @@ export interface CampaignRow extends Pick<
    */
   readonly checker?: string;
   readonly finding?: string;
-  /** Only if judged and not valid; absent in rows of earlier versions. */
+  /** Only if judged and not valid. */
   readonly failureKinds?: readonly FailureKind[];
   /** Absent if there are none. */
   readonly warnings?: readonly FailureKind[];

@@ -59,7 +59,7 @@ test.each([
   ['lost write', ['finding of registers', 'finding of a race in dsp explore']],
   ['read skew', ['finding of transactions']],
   ['g1c', ['finding of transactions']],
-  ['row-twice', ['finding of snapshots and scans']],
+  ['duplicate-row', ['finding of snapshots and scans']],
   ["durability: 'power-loss' (assumed)", ['promise']],
   ['failover: { seconds: 30 }', ['promise']],
   ['failover', ['promise', 'gap in a sweep', 'nemesis']],

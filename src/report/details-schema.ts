@@ -11,15 +11,7 @@ import type { Period } from '../core/findings/period.ts';
 const text = z.string();
 const number = z.number();
 
-/** An object with a `description`, which verdict files of dsp 0.1 call `says`. */
-const described = (shape: z.ZodRawShape) =>
-  z.preprocess(
-    (value) =>
-      typeof value === 'object' && value !== null && 'says' in value
-        ? { description: value.says, ...value }
-        : value,
-    z.looseObject({ ...shape, description: text }),
-  );
+const described = (shape: z.ZodRawShape) => z.looseObject({ ...shape, description: text });
 
 const operation = {
   invokeIndex: number,

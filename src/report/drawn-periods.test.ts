@@ -36,9 +36,8 @@ describe('times that a finding compares', () => {
     ]);
   });
 
-  test('of dsp 0.1 have their description in `says`', () => {
-    const { description: says, ...others } = period;
-    expect(drawn({ periods: [{ ...others, says }] })).toEqual(drawn({ periods: [period] }));
+  test('are not drawn without a description', () => {
+    const { description: _, ...others } = period;
     expect(drawn({ periods: [others] })).toBeUndefined();
   });
 

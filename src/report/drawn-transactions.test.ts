@@ -61,13 +61,6 @@ describe('a drawn anomaly', () => {
     ]);
   });
 
-  test('of dsp 0.1 has its descriptions in `says`', () => {
-    const renamed = JSON.stringify([step(0), step(2)]).replaceAll('"description"', '"says"');
-    expect(drawn({ steps: JSON.parse(renamed) as unknown })).toEqual(
-      drawn({ steps: [step(0), step(2)] }),
-    );
-  });
-
   test('that is not a cycle has its transactions and no dependency', () => {
     expect(drawn({ transactions: [transaction(0), transaction(2)] })).toMatchObject({
       transactions: [{ name: 'T0' }, { name: 'T2' }],

@@ -22,7 +22,6 @@ describe('an option of the simulator', () => {
 
   test('may ask for a quiet host, whatever the seed', () => {
     expect(conditionsOf({ 'sim.conditions': 'calm' }, '1')).toEqual(quietConditions);
-    expect(conditionsOf({ 'sim.weather': 'fair' }, '1')).toEqual(quietConditions);
   });
 
   test.each([

@@ -9,9 +9,6 @@ import type { ProgramLimits } from './nodejs/limits.ts';
 type Options = Readonly<Record<string, string>>;
 
 const conditionsOption = 'sim.conditions';
-/** The deprecated name of `sim.conditions`, and the deprecated names of its values. */
-const weatherOption = 'sim.weather';
-const deprecatedValues: Options = { drawn: 'random', fair: 'calm' };
 const latencyOption = 'sim.latency-ms';
 
 /** Options with a single number, and the condition that each sets. */
@@ -45,7 +42,6 @@ const defaultBusySeconds = 10;
 export const simOptions: Options = {
   [conditionsOption]:
     'network and disk conditions that no other option sets: random (default, by the seed) or calm, as on a quiet host',
-  [weatherOption]: `the earlier name of ${conditionsOption}, with drawn for random and fair for calm`,
   [latencyOption]: `the minimum and maximum latency of a frame (calm: ${quietConditions.latencyMsMin}-${quietConditions.latencyMsMax})`,
   ...Object.fromEntries(
     Object.entries(numberOptions).map(([name, { description, field }]) => [
@@ -74,9 +70,7 @@ export const fileDelayOf = ({ [fileDelayOption]: text }: Options): number | unde
 function shareOf(name: string, options: Options, defaultShare: number): number {
   const text = options[name];
   if (text !== undefined) return parseNumber(name, text, 1, defaultShare);
-  return ['calm', 'fair'].includes(options[conditionsOption] ?? options[weatherOption] ?? '')
-    ? 0
-    : defaultShare;
+  return options[conditionsOption] === 'calm' ? 0 : defaultShare;
 }
 
 /** The limits on a program's CPU time and memory. A value below 1 is raised to 1. */
@@ -104,7 +98,7 @@ export function conditionsOf(options: Options, seed: string): Conditions {
       : [[field, parseNumber(name, options[name], max, quietConditions[field])] as const],
   );
   return {
-    ...baseConditions(options[conditionsOption] ?? options[weatherOption], seed),
+    ...baseConditions(options[conditionsOption] ?? 'random', seed),
     ...latencyOf(options[latencyOption]),
     ...Object.fromEntries(overrides),
   };
@@ -124,11 +118,10 @@ export function conditionOptions(plan: {
   };
 }
 
-function baseConditions(text: string | undefined, seed: string): Conditions {
-  const value = text === undefined ? 'random' : (deprecatedValues[text] ?? text);
+function baseConditions(value: string, seed: string): Conditions {
   if (value === 'random') return drawConditions(seed);
   if (value === 'calm') return quietConditions;
-  throw usageError(`--option ${conditionsOption} is "${text}": expected random or calm`, 'random');
+  throw usageError(`--option ${conditionsOption} is "${value}": expected random or calm`, 'random');
 }
 
 const latencyMsLimit = 60_000;

@@ -5,17 +5,14 @@
  */
 import { z } from 'zod';
 import { clusterStates } from '../core/findings/verdict.ts';
-import { currentFindingName } from '../core/findings/finding-names.ts';
 import { stepOutcomes, stepStatuses } from '../core/findings/sweep-table.ts';
 import { omissionCauses, sweepDepths } from '../core/model/sweep.ts';
 import { handoverSchema } from './handover-schema.ts';
+import { migrateFinding } from './migrations/findings.ts';
 import { promiseResultsSchema } from './promises-schema.ts';
 import { amount, count, flag, object, oneOf, stringList, text } from './read-json.ts';
 import { searchSchema } from './search-schema.ts';
 import type { VerdictFile } from './verdict-file.ts';
-
-/** Reads names of earlier versions as current ones, so that old runs compare with new ones. */
-export const findingName = text.transform(currentFindingName);
 
 const moment = object({ timeNs: z.number('a number'), node: text, text });
 const clue = object({ name: text, sentence: text, moments: z.array(moment, 'a list of moments') });
@@ -101,13 +98,12 @@ const diskEvidence = object({
 });
 
 const finding = object({
-  type: findingName,
+  type: text,
   title: text.exactOptional(),
   faults: stringList.exactOptional(),
   clusterState: oneOf(...clusterStates).exactOptional(),
   promise: text.exactOptional(),
   weaker: text.exactOptional(),
-  formerTitles: stringList.exactOptional(),
   scope: text.exactOptional(),
   declarations: stringList.exactOptional(),
   kind: oneOf('safety', 'liveness', 'note'),
@@ -126,7 +122,7 @@ const finding = object({
   disks: diskEvidence.exactOptional(),
   entries: z.array(count, 'a list of indexes'),
   details: z.unknown().exactOptional(),
-});
+}).transform(migrateFinding);
 const findings = z.array(finding, 'a list of findings');
 const figures = z.record(z.string(), z.number('a number'), 'an object of numbers');
 const kind = oneOf('safety', 'liveness');

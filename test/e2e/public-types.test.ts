@@ -1,4 +1,4 @@
-/** A program that names all of the package's exports is type-checked, as a user's compiler does it. */
+/** Type-checks a program that names all of the package's exports, as a user's compiler does. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

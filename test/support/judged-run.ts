@@ -76,7 +76,7 @@ export const judgedRun = (changes: Partial<VerdictFile> = {}): JudgedRun => ({
 /** A run in which one checker found one thing. */
 export const invalidRun = (summary: string, changes: Partial<VerdictFile> = {}): JudgedRun => {
   const findings = [
-    { type: 'not-linearizable', kind: 'safety', summary, entries: [0, 7] },
+    { type: 'not-linearizable', title: 'stale read', kind: 'safety', summary, entries: [0, 7] },
   ] as const;
   const checks = [
     { checker: 'linearizable', verdict: { verdict: 'invalid', kind: 'safety' }, summary, findings },

@@ -54,6 +54,7 @@ function findingOf(before: readonly Operation[], stale: Operation): Finding {
   const inEffect = before.slice(1).toSorted((a, b) => a.returnNs - b.returnNs);
   return {
     type: 'not-linearizable',
+    title: 'contradiction',
     kind: 'safety',
     summary: `key ${stale.key} is not linearizable: ${textOf(stale)} cannot follow, for a later write was acknowledged before it began`,
     entries: [stale.invokeIndex, ...before.map((each) => each.invokeIndex)],

@@ -7,7 +7,6 @@
  * one read or write.
  */
 import { cycleWording, simpleWording } from '../wording.ts';
-import { withSays } from '../../../src/core/model/described.ts';
 import type { IsolationCycle, IsolationStep } from '../../../src/core/findings/isolation.ts';
 import {
   type CheckResult,
@@ -132,7 +131,7 @@ function describeCommitCycle(
     const description = `one client did ${words.name(from)} before ${words.name(to)}`;
     return Object.assign(ends, { because: 'process' as const, description });
   });
-  return { steps: steps.map(withSays) };
+  return { steps };
 }
 
 type Evidence = Omit<IsolationStep, 'from' | 'to'>;

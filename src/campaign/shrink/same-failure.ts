@@ -34,9 +34,7 @@ export function targetFailureOf(
 ): TargetFailure | undefined {
   const finding = chosen ?? findings[0];
   if (verdict !== 'invalid' || finding === undefined || kind === undefined) return undefined;
-  // Older verdicts store no titles. That of `not-linearizable` can be derived from the summary, but
-  // for crashes and log lines there is none that a new run could match.
-  const title = finding.type === 'not-linearizable' ? titleOf(finding) : (finding.title ?? '');
+  const title = titleOf(finding);
   // An `unclassified` violation of linearizability matches any title, unless the caller chose it.
   // With fewer concurrent operations, it often turns out to be a plain stale read.
   const matchesAnyTitle = title === '' || (title === unclassified && chosen === undefined);

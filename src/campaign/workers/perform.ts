@@ -134,9 +134,8 @@ export function toBriefVerdict(verdict: RunVerdict): BriefVerdict {
         findings: findings.map((each) => ({
           type: each.type,
           ...present({ title: each.title, warning: each.warning, step: each.step }),
-          ...present({ formerTitles: each.formerTitles, cluster: each.cluster }),
           ...present({ scope: each.scope, faults: each.faults, clusterState: each.clusterState }),
-          ...present({ undecided: each.undecided }),
+          ...present({ undecided: each.undecided, cluster: each.cluster }),
           kind: each.kind,
           summary: each.summary,
         })),

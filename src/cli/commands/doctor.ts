@@ -5,7 +5,6 @@ import { listColumns, print, printJson } from '../output.ts';
 import { paint } from '../paint.ts';
 import { wrappedTable } from '../table.ts';
 import { commandLoadOf } from '../../core/model/command-load.ts';
-import { withSays } from '../../core/model/described.ts';
 import { exitStatus } from '../../core/errors.ts';
 import type { Diagnosis } from '../doctor/doctor.ts';
 import { summaries } from './summaries.ts';
@@ -35,8 +34,7 @@ export class Doctor extends DspCommand {
     });
     const load = commandLoadOf({ options: config.option });
     const diagnoses = await examine({ outFolder: config.out, images: config.image, load });
-    // `withSays` adds `says`, another name for `description` in the JSON output.
-    if (flags.json) printJson(diagnoses.map(withSays));
+    if (flags.json) printJson(diagnoses);
     else {
       const { faultSupportTable: faultTable } = await import('../doctor/runtimes.ts');
       print(wrappedTable(diagnoses.flatMap(rows), listColumns()));

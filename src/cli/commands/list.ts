@@ -7,7 +7,6 @@ import { outFlag } from '../run-argument.ts';
 import { sections } from '../sections.ts';
 import { optionRows } from '../option-rows.ts';
 import { textTableLines } from '../table.ts';
-import { withSays } from '../../core/model/described.ts';
 import { loadConfig } from '../../config/load.ts';
 import { exitStatus } from '../../core/errors.ts';
 import { summaries } from './summaries.ts';
@@ -51,8 +50,7 @@ export class List extends DspCommand {
     const all = catalogue(defined);
     const wanted = sections.filter((name) => args.section === undefined || name === args.section);
     if (flags.json) {
-      // `withSays` adds `says`, another name for `description` in the JSON output.
-      const listed = wanted.map((name) => [name, all[name].map(withSays)] as const);
+      const listed = wanted.map((name) => [name, all[name]] as const);
       printJson(args.section === undefined ? Object.fromEntries(listed) : listed[0]![1]);
       return exitStatus.valid;
     }

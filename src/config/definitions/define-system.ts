@@ -107,10 +107,10 @@ export interface SystemDefinition<
 }
 
 /** An option with a fixed set of values. */
-export type OptionChoice = { readonly values: readonly string[] } & (
-  | { readonly description: string }
-  | { /** @deprecated Use `description`. */ readonly says: string }
-);
+export interface OptionChoice {
+  readonly description: string;
+  readonly values: readonly string[];
+}
 
 /**
  * Adds types to a definition: its sessions must have the calls that it offers, and its functions

@@ -50,13 +50,9 @@ function isVaried(value: unknown): boolean {
   return isList(values) && isPassForm(pass) && Object.keys(others).length === 0;
 }
 
-/** A choice is an option with a fixed set of values. `says` is the deprecated `description`. */
+/** A choice is an option with a fixed set of values. */
 const isChoice = (value: unknown): boolean => choice.safeParse(value).success;
-const values = z.array(z.string()).min(1);
-const choice = z.union([
-  z.strictObject({ description: z.string(), values }),
-  z.strictObject({ says: z.string(), values }),
-]);
+const choice = z.strictObject({ description: z.string(), values: z.array(z.string()).min(1) });
 
 /** A request that makes a node respond. A protocol's name is replaced by its request first. */
 const probe = z
@@ -164,7 +160,6 @@ const serverFields = {
 /** The fields that every system has, with or without roles. */
 const systemFields = {
   description: optionalString('a sentence'),
-  says: optionalString('a sentence'),
   options: z
     .record(
       z.string(),

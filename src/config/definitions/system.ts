@@ -8,7 +8,6 @@
 import { fields } from '../../core/data/fields.ts';
 import { present } from '../../core/data/present.ts';
 import { environmentError, harnessError, messageOf, usageError } from '../../core/errors.ts';
-import { descriptionOf } from '../../core/model/described.ts';
 import { parseOutside } from '../../core/model/outside.ts';
 import { soleRole } from '../../core/model/topology.ts';
 import { programIn } from '../../core/seams/client-program.ts';
@@ -45,7 +44,7 @@ export function systemFrom(
   const program = programIn(Reflect.get(definition, 'connect'));
   return {
     name,
-    description: descriptionOf(definition) ?? `a server of ${configPath.split(':')[0]}`,
+    description: definition.description ?? `a server of ${configPath.split(':')[0]}`,
     nodesMin: definition.nodesMin ?? 1,
     offers: definition.offers ?? [],
     bugs: [],
@@ -106,7 +105,7 @@ const optionsOf = (
   options: Object.fromEntries(
     Object.entries(options).map(([name, option]) => [
       name,
-      typeof option === 'string' ? option : `${descriptionOf(option)}: ${option.values.join(', ')}`,
+      typeof option === 'string' ? option : `${option.description}: ${option.values.join(', ')}`,
     ]),
   ),
   checkOptions(values) {

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { makeChecker } from '../../../checkers/registry.ts';
 import { DspError, usageError } from '../../core/errors.ts';
+import { refuseSays } from '../../core/model/described.ts';
 import type { CheckerSpec } from '../../core/seams/checker.ts';
 import {
   checkDefinition,
@@ -20,7 +21,6 @@ const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
 /** The fields that a workload of actions has too. */
 export const commonFields = {
   description: optionalString('a sentence'),
-  says: optionalString('a sentence'),
   system: is('the definition of a system', isObject).optional(),
   options: is('an object of strings: what each option means', isStringRecord).optional(),
 };
@@ -66,7 +66,8 @@ export function refuseUnknownCheckers(
   checks: WorkloadDefinition['checks'],
 ): void {
   for (const [index, check] of checks.entries())
-    if (!isOwnChecker(check)) refuseUnknownChecker(`${configPath}.checks.${index}`, check);
+    if (isOwnChecker(check)) refuseSays(`${configPath}.checks.${index}`, 'checker', check);
+    else refuseUnknownChecker(`${configPath}.checks.${index}`, check);
 }
 
 function refuseUnknownChecker(configPath: string, check: CheckerSpec): void {

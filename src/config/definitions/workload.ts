@@ -6,7 +6,7 @@
  * stream of attempts after healing.
  */
 import { operationsOnKeys, readEveryKey, recoveryKey } from '../../../workloads/objects.ts';
-import { type Described, descriptionOf } from '../../core/model/described.ts';
+import type { Described } from '../../core/model/described.ts';
 import { harnessError, usageError } from '../../core/errors.ts';
 import type { CheckerSpec, OwnChecker } from '../../core/seams/checker.ts';
 import type { Generator } from '../../core/seams/generator.ts';
@@ -102,7 +102,7 @@ export const commonWorkloadFields = (
   definition: Described & Pick<WorkloadDefinition, 'options'>,
 ): Pick<Workload, 'name' | 'description' | 'options' | 'calls' | 'system'> => ({
   name,
-  description: descriptionOf(definition) ?? `a workload of ${configPath.split(':')[0]}`,
+  description: definition.description ?? `a workload of ${configPath.split(':')[0]}`,
   options: definition.options ?? {},
   calls: {},
   ...(system === undefined ? {} : { system }),

@@ -12,7 +12,7 @@ const randomLengthMin = 6;
 /** `wal/000012.log` gives `wal/*.log`. A pattern is its own pattern. */
 export const filePatternOf = (path: string): string => path.split('/').map(namePatternOf).join('/');
 
-/** The pattern may also spell out random letters, as options written for earlier versions do. */
+/** The pattern may also spell out letters that only look random. */
 export function matchesFilePattern(path: string, pattern: string): boolean {
   const names = path.split('/');
   const wanted = pattern.split('/');

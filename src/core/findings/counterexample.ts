@@ -46,8 +46,6 @@ export interface CounterexampleOperation {
   readonly outcome: 'ok' | 'fail' | 'info';
   /** Formatted for display: `read → 3`, `compare-and-set 1 → 2: ok`. */
   readonly description: string;
-  /** @deprecated Use `description`. */
-  readonly says?: string;
   /**
    * Present where the result is not part of the contradiction: the operation only shows where a
    * value may have come from. No order exists with its effect at any time after its invocation, and

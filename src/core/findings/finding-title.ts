@@ -3,37 +3,12 @@
  * which users list failures in `--known` files) are made of them, shrinking a failed run preserves
  * them, and a list of findings that is cut short keeps one of each.
  */
-import { placeholders } from '../text/secret-placeholder.ts';
 import type { Finding } from './verdict.ts';
 
-type TitleSource = Pick<Finding, 'type' | 'title' | 'scope' | 'summary' | 'clusterState'>;
+type TitleSource = Pick<Finding, 'type' | 'title' | 'scope' | 'clusterState'>;
 
 /** Empty if the type alone identifies the failure. */
-export const titleOf = ({ type, title, summary }: TitleSource): string =>
-  title ?? titleFromSummary(type, summary);
-
-/**
- * The title of a finding that has none, as in runs of earlier versions. `--known` files contain
- * these titles, so they must keep matching. Built-in checkers never rely on this.
- */
-export function titleFromSummary(type: string, summary: string): string {
-  if (type === 'not-linearizable') return anomalies.exec(summary)?.[1] ?? unclassified;
-  if (type !== 'log-pattern' && type !== 'unexpected-exit') return '';
-  // The title is the text between the first `: ` and the next `;`. The placeholders of redacted
-  // secrets and all words with a digit become `_`, because they differ from run to run.
-  const [message] = summary.slice(summary.indexOf(': ') + 1).split(';', 1);
-  return message!
-    .replaceAll(placeholders, '0')
-    .replaceAll(/[\w.-]+/g, (word) => (/\d/.test(word) ? '_' : word))
-    .slice(0, 200);
-}
-
-/**
- * The anomalies that a summary may begin with, after the name of its step. They are listed, because
- * the keys and values that follow them may be any words.
- */
-const anomalies =
-  /^(?:in step \S+, |without any fault, )?(stale read|lost update|impossible (read|update))/;
+export const titleOf = ({ title = '' }: TitleSource): string => title;
 
 export const staleReadTitle = 'stale read';
 

@@ -91,8 +91,6 @@ export interface Finding {
    * fingerprint, so it must not contain values that differ from run to run.
    */
   readonly title?: string;
-  /** Other titles by which `--known` may list it: with a cluster's members instead of its role. */
-  readonly formerTitles?: readonly string[];
   /**
    * Ends the fingerprint of a finding about a service's request: `by order; missing orders; left
    * users.balance; not acknowledged`.

@@ -1,18 +1,13 @@
-/**
- * The description of a user-defined system, workload, model or checker. `says` is a deprecated
- * alias.
- */
+/** The description of a user-defined system, workload, model or checker. */
+import { usageError } from '../errors.ts';
+
 export interface Described {
   /** One sentence, for `dsp list`. */
   readonly description?: string;
-  /** @deprecated Use `description`. */
-  readonly says?: string;
 }
 
-export const descriptionOf = ({ description, says }: Described): string | undefined =>
-  description ?? says;
-
-/** Repeats the description as `says`, for programs that read JSON by that name. */
-export const withSays = <T extends { readonly description: string }>(
-  described: T,
-): T & { readonly says: string } => ({ ...described, says: described.description });
+/** Models and checkers may have any further fields, so no schema rejects this misnamed one. */
+export function refuseSays(path: string, kind: string, defined: Described): void {
+  if ('says' in defined)
+    throw usageError(`${path}.says is not a field of a ${kind}`, 'description');
+}

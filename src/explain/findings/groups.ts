@@ -1,6 +1,5 @@
 /** The descriptions of all types of findings, by the name of their table. */
 import { cycleTitles } from '../../../checkers/isolation/levels/anomalies.ts';
-import { currentFindingName } from '../../core/findings/finding-names.ts';
 import { type Topic, topicOf } from '../explanation.ts';
 import {
   auditFindings,
@@ -81,7 +80,5 @@ const typesOfTitles = new Map([
 export const findings: Topic = {
   ...current,
   explain: (name) =>
-    [currentFindingName(name), typesOfTitles.get(name) ?? []]
-      .flat()
-      .flatMap((type) => current.explain(type)),
+    [name, typesOfTitles.get(name) ?? []].flat().flatMap((type) => current.explain(type)),
 };
