@@ -1,7 +1,7 @@
 /** Adds the fingerprints of a run's violations and warnings to a `--known` file. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { messageOf, usageError } from '../core/errors.ts';
-import { decodeText } from '../core/text/decode-text.ts';
+import { decodeText, withUnixLineEnds } from '../core/text/decode-text.ts';
 import { quoted } from '../core/text/shell-quoting.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import {
@@ -59,7 +59,7 @@ export function acceptFindings(verdict: VerdictFile, path: string): Acceptance {
   const byBroadLine = Map.groupBy(added, (kind) =>
     broad.find((line) => mayStandFor(line.fingerprint, kind)),
   );
-  const old = decodeText(bytes)
+  const old = withUnixLineEnds(decodeText(bytes))
     .split('\n')
     .flatMap((text, index) => {
       const line = broad.find((each) => each.index === index);

@@ -2,8 +2,7 @@
  * Reads a `--known` file, which lists the failures that should not fail a command. Each line has
  * one fingerprint (the text that identifies a kind of failure), and optionally a `#` comment.
  */
-import { readFileSync } from 'node:fs';
-import { decodeText } from '../core/text/decode-text.ts';
+import { readText } from '../core/text/decode-text.ts';
 import { messageOf, usageError } from '../core/errors.ts';
 import { addEnvironment } from '../redaction/current.ts';
 import { redactTitle } from '../redaction/records.ts';
@@ -49,7 +48,7 @@ export function readKnownFile(path: string): KnownLine[] {
 
 function linesOf(path: string): string[] {
   try {
-    return decodeText(readFileSync(path)).split('\n');
+    return readText(path).split('\n');
   } catch (thrown) {
     throw usageError(
       `--known: ${path} cannot be read: ${messageOf(thrown)}`,

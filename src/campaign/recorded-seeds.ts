@@ -1,7 +1,7 @@
 /** The file of `dsp selftest --seeds-file`: the nemesis and seed that exposed each planted bug. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { messageOf, usageError } from '../core/errors.ts';
-import { decodeText } from '../core/text/decode-text.ts';
+import { readText } from '../core/text/decode-text.ts';
 import type { HuntResult } from './hunt.ts';
 import type { SelftestPlan } from './selftest.ts';
 
@@ -37,7 +37,7 @@ export function recordSeeds(path: string, results: readonly HuntResult[]): void 
 
 /** Maps `SYSTEM BUG NEMESIS` to the seed. A missing file counts as empty. */
 function readSeeds(path: string): Map<string, string> {
-  const text = existsSync(path) ? withUsageError(() => decodeText(readFileSync(path))) : '';
+  const text = existsSync(path) ? withUsageError(() => readText(path)) : '';
   const seeds = new Map<string, string>();
   for (const [index, line] of text.split('\n').entries()) {
     if (line.trim() === '') continue;

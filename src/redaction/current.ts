@@ -3,9 +3,10 @@
  * from where output is written, such as in a node's environment or an action's request. It outlives
  * its run, whose result is printed afterwards. Runs that overlap share one redactor.
  */
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseEnv } from 'node:util';
+import { readText } from '../core/text/decode-text.ts';
 import { Redactor } from './redactor.ts';
 
 let current = new Redactor();
@@ -34,9 +35,7 @@ export function addEnvironment(folders: readonly string[], to: Redactor = curren
 function variablesIn(path: string): NodeJS.Dict<string> {
   try {
     // A password manager may mount a pipe at this path, and reading that would block.
-    return statSync(path, { throwIfNoEntry: false })?.isFile()
-      ? parseEnv(readFileSync(path, 'utf8'))
-      : {};
+    return statSync(path, { throwIfNoEntry: false })?.isFile() ? parseEnv(readText(path)) : {};
   } catch {
     // An unreadable file has no secrets that could leak, since the nodes cannot read it either.
     return {};

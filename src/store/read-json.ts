@@ -3,16 +3,16 @@
  * schema's message completes "… must be": the error names the field, the expected value, and the
  * actual one.
  */
-import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 import { dataError, messageOf } from '../core/errors.ts';
+import { readText } from '../core/text/decode-text.ts';
 import { shown } from '../core/text/shown.ts';
 
 /** The content of the file at `path`; throws a data error that names file and field. */
 export function readJson<T>(path: string, schema: z.ZodType<T>): T {
   let text: string;
   try {
-    text = readFileSync(path, 'utf8');
+    text = readText(path);
   } catch (cause) {
     throw dataError(`${path} cannot be read: ${messageOf(cause)}`, undefined, cause);
   }

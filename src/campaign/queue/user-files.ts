@@ -5,8 +5,9 @@
  * machine builds its own list; no path is taken from the queue.
  */
 import { createHash } from 'node:crypto';
-import { createReadStream, existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { createReadStream, existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { readText } from '../../core/text/decode-text.ts';
 import type { CampaignSpec } from '../campaign.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { isDspFile } from '../../core/host/origin.ts';
@@ -137,7 +138,7 @@ async function digestOf(path: string): Promise<string> {
 
 function versionIn(folder: string): string {
   try {
-    const manifest = readFileSync(join(folder, 'package.json'), 'utf8');
+    const manifest = readText(join(folder, 'package.json'));
     return String((JSON.parse(manifest) as { version?: string }).version);
   } catch {
     return 'unknown';

@@ -2,11 +2,11 @@
  * The file in which searches record what they have tested, so that the next begins with the rest.
  * It only orders the work. No verdict depends on it, so one that cannot be used is replaced.
  */
-import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import { messageOf } from '../../core/errors.ts';
-import { decodeText } from '../../core/text/decode-text.ts';
+import { readText } from '../../core/text/decode-text.ts';
 import { count, object, parseJson, stringList, text } from '../../store/read-json.ts';
 import { addCounts, type PairCounts, pairKey } from './coverage.ts';
 
@@ -49,7 +49,7 @@ export function readNights(path: string, system: string): Nights & { readonly no
   try {
     const stats = statSync(path);
     if (!stats.isFile() || stats.size > fileBytesMax) return afresh(`${path} is not dsp's file`);
-    const file = parseJson(decodeText(readFileSync(path)), schema, path);
+    const file = parseJson(readText(path), schema, path);
     if (file.system !== system) return afresh(`${path} belongs to the system ${file.system}`);
     return { nights: file.nights, steps: file.steps, pairs: decodePairs(file) };
   } catch (thrown) {

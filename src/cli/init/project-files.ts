@@ -1,12 +1,11 @@
 /** Tolerant helpers for reading a project's files, whatever encoding an editor saved them in. */
-import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { decodeText } from '../../core/text/decode-text.ts';
+import { readText } from '../../core/text/decode-text.ts';
 
 /** Undefined for a file that cannot be read. */
 export function readProjectFile(path: string): string | undefined {
   try {
-    return decodeText(readFileSync(path));
+    return readText(path);
   } catch {
     return undefined;
   }

@@ -1,7 +1,7 @@
 /** Lists and reads a project's own files, within limits that keep a large repository quick. */
 import { closeSync, type Dirent, openSync, readdirSync, readSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { decodeText } from '../../core/text/decode-text.ts';
+import { decodeText, withUnixLineEnds } from '../../core/text/decode-text.ts';
 
 /** Folders with installed or built files, and hidden ones. */
 const skippedFolders =
@@ -76,7 +76,7 @@ function startOfFile(path: string): string {
   try {
     const descriptor = openSync(path, 'r');
     try {
-      return decodeText(buffer.subarray(0, readSync(descriptor, buffer)));
+      return withUnixLineEnds(decodeText(buffer.subarray(0, readSync(descriptor, buffer))));
     } finally {
       closeSync(descriptor);
     }

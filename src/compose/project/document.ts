@@ -1,7 +1,7 @@
 /** Reads the YAML of one Compose file: anchors, merge keys, `!reset` and `!override`. */
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { isNode, isScalar, Pair, Scalar, visit, type Document } from 'yaml';
-import { decodeText } from '../../core/text/decode-text.ts';
+import { readText } from '../../core/text/decode-text.ts';
 import { messageOf, usageError } from '../../core/errors.ts';
 import { interpolate, type VariableLookup } from './interpolate.ts';
 import { checkLimit } from './limits.ts';
@@ -27,7 +27,7 @@ export function readComposeText(path: string, { isLimited = true } = {}): string
     const stats = statSync(path);
     const isEndless = stats.isCharacterDevice() && path !== '/dev/null';
     if (isLimited) checkLimit('fileBytes', isEndless ? Infinity : stats.size);
-    return decodeText(readFileSync(path));
+    return readText(path);
   } catch (cause) {
     const isMissing = (cause as NodeJS.ErrnoException).code === 'ENOENT';
     throw usageError(isMissing ? 'no such file' : messageOf(cause), undefined, cause);

@@ -2,9 +2,10 @@
  * Splits what configures a service into named values, in which other modules look for addresses:
  * its variables, its command, and the configuration files that it mounts.
  */
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { isWithin } from '../../core/host/paths.ts';
+import { readText } from '../../core/text/decode-text.ts';
 import type { DockerfileStage } from './dockerfile.ts';
 import type { Service } from './service.ts';
 import { unique } from './values.ts';
@@ -137,7 +138,7 @@ function settingsInFile(path: string, target: string): Setting[] {
   let text = '';
   try {
     const stats = statSync(path);
-    if (stats.isFile() && stats.size <= fileBytesMax) text = readFileSync(path, 'utf8');
+    if (stats.isFile() && stats.size <= fileBytesMax) text = readText(path);
   } catch {
     // The file only adds hints, and the server reports it if it is missing.
   }

@@ -3,8 +3,9 @@
  * the host folder that corresponds to its `WORKDIR`, with the programs and packages that are
  * installed on this host.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, delimiter, join, posix } from 'node:path';
+import { readText } from '../../core/text/decode-text.ts';
 import { readComposeText } from '../project/document.ts';
 import type { DockerfileStage } from '../project/dockerfile.ts';
 import type { Service } from '../project/service.ts';
@@ -154,7 +155,7 @@ function unwrap(command: readonly string[], scriptsIn: string | undefined): read
 /** The script called `name` in the folder's `package.json`, or an empty string. */
 function scriptIn(folder: string, name: string): string {
   try {
-    const manifest: unknown = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+    const manifest: unknown = JSON.parse(readText(join(folder, 'package.json')));
     const script = fields(fields(manifest)['scripts'])[name];
     return typeof script === 'string' ? script : '';
   } catch {

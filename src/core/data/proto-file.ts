@@ -1,10 +1,10 @@
 /** Loads the services of a `.proto` file, without `protoc` and its include paths. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 import type * as Protobuf from 'protobufjs';
 import { messageOf, usageError } from '../errors.ts';
-import { decodeText } from '../text/decode-text.ts';
+import { readText } from '../text/decode-text.ts';
 
 /** The library is loaded on demand, because most commands never need it. */
 export const loadProtobuf = (): typeof Protobuf =>
@@ -28,7 +28,7 @@ export function servicesInProto(path: string): Protobuf.Service[] {
         root.addJSON(wellKnown.nested!);
         continue;
       }
-      const text = decodeText(readFileSync(file));
+      const text = readText(file);
       const { imports = [] } = protobuf.parse(text, root, { keepCase: true });
       services ??= servicesIn(root);
       for (const name of imports) {

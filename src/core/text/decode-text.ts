@@ -1,10 +1,11 @@
-/** Decodes a text file as editors and shells save it. */
+/** Turns the bytes of a file into text. */
+import { readFileSync } from 'node:fs';
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 
-/** UTF-8 or UTF-16. The result has no byte order mark, and its lines end with `\n`. */
-export function decodeText(bytes: Buffer): string {
-  const encoding = encodings[bytes.toString('hex', 0, 2)] ?? 'utf-8';
-  return new TextDecoder(encoding).decode(bytes).replaceAll(/\r\n?/g, '\n');
-}
+/** The Encoding Standard's "decode": UTF-8, or what a byte order mark says. The mark is dropped. */
+export const decodeText = (bytes: Uint8Array): string => legacyHookDecode(bytes);
 
-/** By byte order mark. Windows PowerShell redirects output as UTF-16. */
-const encodings: Readonly<Record<string, string>> = { fffe: 'utf-16le', feff: 'utf-16be' };
+/** A file as editors and shells save it. In the result, lines end with `\n`. */
+export const readText = (path: string): string => withUnixLineEnds(decodeText(readFileSync(path)));
+
+export const withUnixLineEnds = (text: string): string => text.replaceAll(/\r\n?/g, '\n');

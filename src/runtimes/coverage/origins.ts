@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { eachMapping, originalPositionFor, sourceContentFor } from '@jridgewell/trace-mapping';
 import { loadSourceMap, type LoadedSourceMap, parseMap } from './source-map.ts';
 import { columnAfter, type Insertion, lineStartsOf } from './positions.ts';
-import { readSource, withoutBom } from './read-source.ts';
+import { readSource } from './read-source.ts';
 
 /** A script as V8 has compiled it. */
 export interface Script {
@@ -47,7 +47,8 @@ export function originsOf(script: Script, isWanted: (path: string) => boolean): 
     memoized((name: string) => {
       const path = resolve(mapped.folder, name.startsWith('file:') ? fileURLToPath(name) : name);
       if (!isWanted(path)) return undefined;
-      const text = withoutBom(sourceContentFor(mapped.map, name)) ?? readSource(path);
+      // A compiler may copy the byte order mark into the map, although its columns omit it.
+      const text = sourceContentFor(mapped.map, name)?.replace(/^\uFEFF/, '') ?? readSource(path);
       if (text === undefined) return undefined;
       const innerMap = mapped === scriptMap ? loadSourceMap(path, text) : undefined;
       const pairs: [number, number][] = [];

@@ -14,7 +14,6 @@ import {
   type SourceCounts,
 } from './script-counter.ts';
 import { lineStartsOf } from './positions.ts';
-import { withoutBom } from './read-source.ts';
 import type { CoverageFilter } from './wanted.ts';
 
 /** One line of a coverage file: V8's counts for one script. */
@@ -70,7 +69,7 @@ function countsIn(
 
 function scriptOf({ lineLengths, ...script }: NonNullable<Recorded['script']>): Script {
   let offset = 0;
-  const source = withoutBom(script.source) ?? '';
+  const source = script.source ?? '';
   const lineStarts = lineLengths?.map((length) => {
     const start = offset;
     offset += length + 1;

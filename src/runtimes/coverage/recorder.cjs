@@ -53,7 +53,7 @@ function describe(url) {
 
 function textOf(file) {
   try {
-    return readFileSync(file, 'utf8');
+    return new TextDecoder().decode(readFileSync(file));
   } catch {
     return undefined;
   }

@@ -4,10 +4,10 @@
  * exist.
  */
 import { hash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { homeFolder } from '../../core/host/home.ts';
 import { environmentError } from '../../core/errors.ts';
+import { readText } from '../../core/text/decode-text.ts';
 
 export interface DockerContext {
   readonly name: string;
@@ -41,7 +41,7 @@ interface Settings {
 /** Null for a missing or broken file: `docker` too runs without a readable `config.json`. */
 function settingsIn(file: string): Settings | null {
   try {
-    return JSON.parse(readFileSync(file, 'utf8').trim()) as Settings | null;
+    return JSON.parse(readText(file)) as Settings | null;
   } catch {
     return null;
   }

@@ -1,8 +1,8 @@
 /** Collects the settings from which a test command may take the address of a database. */
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fields } from '../../core/data/fields.ts';
 import type { Invocation } from '../../core/host/confinement.ts';
+import { readText } from '../../core/text/decode-text.ts';
 import { envFilesIn, type VariableSource } from '../user-databases/env-files.ts';
 
 export interface TestSettings extends VariableSource {
@@ -69,9 +69,7 @@ const scriptCall = /\b(?:npm|pnpm|yarn|bun|node --run)(?: +(?:run|run-script|-\S
 
 function readScripts(folder: string): Readonly<Record<string, unknown>> {
   try {
-    return fields(
-      fields(JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')))['scripts'],
-    );
+    return fields(fields(JSON.parse(readText(join(folder, 'package.json'))))['scripts']);
   } catch {
     // The package manager cannot run them either.
     return {};

@@ -1,9 +1,9 @@
 /** Reads the `.env` files that a program may load by itself, as dotenv libraries do. */
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import type { Variables } from '../../core/host/confinement.ts';
-import { decodeText } from '../../core/text/decode-text.ts';
+import { readText } from '../../core/text/decode-text.ts';
 import { usageError } from '../../core/errors.ts';
 
 export interface VariableSource {
@@ -61,7 +61,7 @@ function contentOf(path: string, name: string): string {
     const stats = statSync(path);
     // A Python virtual environment is often named `.env`.
     if (!stats.isFile()) return '';
-    if (stats.size <= bytesMax) return decodeText(readFileSync(path));
+    if (stats.size <= bytesMax) return readText(path);
   } catch {
     // The program runs as the same user, and cannot read it either.
     return '';

@@ -9,6 +9,7 @@ import { environmentError, usageError } from '../../core/errors.ts';
 import { giveToOtherUser, otherUser, takeFromOtherUser } from '../../core/host/other-user.ts';
 import { scratchFolder } from '../../core/host/scratch-folder.ts';
 import { cachedTemplate } from '../../core/host/template-cache.ts';
+import { decodeText } from '../../core/text/decode-text.ts';
 import { steppingTools } from '../../simulator/stepping/build.ts';
 import type { Environment } from '../../config/definitions/define-server.ts';
 import { initDigest, initFiles, displayPath, sqlOf, type InitVariables } from './init-files.ts';
@@ -230,7 +231,7 @@ const psql = ['psql', '--no-psqlrc', '--no-password', '--quiet', '--set=ON_ERROR
  * call pg_ctl, which refuses root.
  */
 function runPrimaryScript(path: string, setup: Setup): Promise<void> {
-  const script = readFileSync(path, 'utf8').replaceAll(
+  const script = decodeText(readFileSync(path)).replaceAll(
     imageDataFolder,
     () => setup.environment!['PGDATA']!,
   );

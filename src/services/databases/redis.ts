@@ -2,12 +2,12 @@
  * `redis()`: a ready-made role with one Redis or Valkey server. Each node starts with an empty data
  * folder.
  */
-import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { environmentError, messageOf, usageError } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { installedPaths } from '../../core/host/installed.ts';
 import type { Address, OptionValues } from '../../core/seams/system.ts';
+import { readText } from '../../core/text/decode-text.ts';
 import { refuseUnsteppable } from '../../simulator/stepping/steppable.ts';
 import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 import type { StatusContext } from '../../config/definitions/define-server.ts';
@@ -109,7 +109,7 @@ const fileInContainer = '/etc/dsp-redis.conf';
 function directivesIn(file: string | undefined): readonly string[] {
   if (file === undefined) return [];
   try {
-    const found = readFileSync(file, 'utf8').matchAll(/^[ \t]*(\w+)[ \t]+(["']?)(.*?)\2\s*$/gm);
+    const found = readText(file).matchAll(/^[ \t]*(\w+)[ \t]+(["']?)(.*?)\2\s*$/gm);
     return [...found].flatMap(([, name, , value]) => [`--${name}`, value!]);
   } catch (cause) {
     throw usageError(`redis(): cannot read the configuration file: ${messageOf(cause)}`);

@@ -1,6 +1,7 @@
 /** Resolves a command such as `npm start` or `tsx server.ts` to the `node` call behind it. */
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { readText } from '../../core/text/decode-text.ts';
 import { shellWords } from '../../core/text/shell-words.ts';
 import { SimulatorRefusal } from '../simulator-refusal.ts';
 
@@ -137,7 +138,7 @@ function scriptCall(
 function readPackageJson(folder: string, label: string): Package {
   try {
     return {
-      ...JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8').replace(/^\uFEFF/, '')),
+      ...JSON.parse(readText(join(folder, 'package.json'))),
     } as Package;
   } catch {
     throw commandError(`${label} runs a script, and ${folder} has no readable package.json`);

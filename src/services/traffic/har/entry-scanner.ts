@@ -4,7 +4,7 @@
  * outline, which is the text around the elements.
  */
 
-/** In code units from the start of the text. `end` is exclusive. */
+/** In bytes from the start of the text. `end` is exclusive. */
 export interface EntrySpan {
   readonly start: number;
   readonly end: number;
@@ -45,87 +45,87 @@ export class EntryScanner {
     return this.#outlineLength;
   }
 
-  /** The text with an empty list. Characters beyond ASCII are replaced: only its form matters. */
-  outline(): string {
-    return Buffer.from(this.#outline.buffer, 0, this.#outlineLength).toString('latin1');
+  /** The text with an empty list. */
+  outline(): Uint8Array {
+    return this.#outline.subarray(0, this.#outlineLength);
   }
 
   /** Returns the elements that end in this chunk. */
-  scan(units: Uint8Array | Uint16Array): EntrySpan[] {
+  scan(bytes: Uint8Array): EntrySpan[] {
     const spans: EntrySpan[] = [];
     let at = 0;
-    while (at < units.length && !this.isListMalformed) {
+    while (at < bytes.length && !this.isListMalformed) {
       if (this.#entryStart === undefined) {
-        this.#readOutside(units[at]!, this.#position + at);
+        this.#readOutside(bytes[at]!, this.#position + at);
         at++;
         continue;
       }
-      at = this.#skipEntry(units, at);
+      at = this.#skipEntry(bytes, at);
       if (this.#depth > listDepth) continue;
       spans.push({ start: this.#entryStart, end: this.#position + at });
       this.#entryStart = undefined;
     }
-    this.#position += units.length;
+    this.#position += bytes.length;
     return spans;
   }
 
   /** Returns the index after the element, or the chunk's length. Nearly all time is spent here. */
-  #skipEntry(units: Uint8Array | Uint16Array, from: number): number {
+  #skipEntry(bytes: Uint8Array, from: number): number {
     let [depth, isInString] = [this.#depth, this.#isInString];
     let at = from + Number(this.#isEscaped);
-    while (at < units.length && depth > listDepth) {
-      const unit = units[at++]!;
-      if (unit === quote) isInString = !isInString;
-      else if (isInString) at += Number(unit === backslash);
-      else if (unit === openBrace || unit === openBracket) depth++;
-      else if (unit === closeBrace || unit === closeBracket) depth--;
+    while (at < bytes.length && depth > listDepth) {
+      const byte = bytes[at++]!;
+      if (byte === quote) isInString = !isInString;
+      else if (isInString) at += Number(byte === backslash);
+      else if (byte === openBrace || byte === openBracket) depth++;
+      else if (byte === closeBrace || byte === closeBracket) depth--;
     }
-    [this.#depth, this.#isInString, this.#isEscaped] = [depth, isInString, at > units.length];
-    return Math.min(at, units.length);
+    [this.#depth, this.#isInString, this.#isEscaped] = [depth, isInString, at > bytes.length];
+    return Math.min(at, bytes.length);
   }
 
-  #readOutside(unit: number, position: number): void {
-    if (this.#isInList) return this.#readBetweenEntries(unit, position);
-    this.#keep(unit);
-    if (this.#isInString) return this.#readInString(unit);
-    if (unit === quote) {
+  #readOutside(byte: number, position: number): void {
+    if (this.#isInList) return this.#readBetweenEntries(byte, position);
+    this.#keep(byte);
+    if (this.#isInString) return this.#readInString(byte);
+    if (byte === quote) {
       this.#isInString = true;
       if (this.#depth < listDepth) this.#keys[this.#depth] = '';
-    } else if (unit === openBrace || unit === openBracket) {
+    } else if (byte === openBrace || byte === openBracket) {
       this.#depth++;
       const isAtKey = this.#keys[1] === 'log' && this.#keys[2] === 'entries';
-      this.#isInList = unit === openBracket && this.#depth === listDepth && isAtKey;
-    } else if (unit === closeBrace || unit === closeBracket)
+      this.#isInList = byte === openBracket && this.#depth === listDepth && isAtKey;
+    } else if (byte === closeBrace || byte === closeBracket)
       this.#depth = Math.max(0, this.#depth - 1);
   }
 
-  #readInString(unit: number): void {
+  #readInString(byte: number): void {
     const key = this.#keys[this.#depth];
-    if (unit === quote && !this.#isEscaped) this.#isInString = false;
+    if (byte === quote && !this.#isEscaped) this.#isInString = false;
     else if (key !== undefined && key.length <= keyLengthMax)
-      this.#keys[this.#depth] = key + String.fromCharCode(unit);
-    this.#isEscaped = unit === backslash && !this.#isEscaped;
+      this.#keys[this.#depth] = key + String.fromCharCode(byte);
+    this.#isEscaped = byte === backslash && !this.#isEscaped;
   }
 
-  #readBetweenEntries(unit: number, position: number): void {
-    if (unit <= space) return;
-    if (unit === openBrace && this.#expects !== 'comma') {
+  #readBetweenEntries(byte: number, position: number): void {
+    if (byte <= space) return;
+    if (byte === openBrace && this.#expects !== 'comma') {
       this.#entryStart = position;
       this.#expects = 'comma';
       this.#depth++;
-    } else if (unit === comma && this.#expects === 'comma') this.#expects = 'entry';
-    else if (unit === closeBracket && this.#expects !== 'entry') {
+    } else if (byte === comma && this.#expects === 'comma') this.#expects = 'entry';
+    else if (byte === closeBracket && this.#expects !== 'entry') {
       this.#isInList = false;
-      this.#readOutside(unit, position);
+      this.#readOutside(byte, position);
     } else this.isListMalformed = true;
   }
 
-  #keep(unit: number): void {
+  #keep(byte: number): void {
     if (this.#outlineLength === this.#outline.length) {
       const larger = new Uint8Array(2 * this.#outline.length);
       larger.set(this.#outline);
       this.#outline = larger;
     }
-    this.#outline[this.#outlineLength++] = Math.min(unit, 0xff);
+    this.#outline[this.#outlineLength++] = byte;
   }
 }

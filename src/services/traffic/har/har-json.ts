@@ -1,14 +1,9 @@
 /** Reads the entries of a HAR file as JSON values, one at a time, and checks the file's form. */
 import { fields } from '../../../core/data/fields.ts';
 import { type DspError, usageError } from '../../../core/errors.ts';
+import { decodeText } from '../../../core/text/decode-text.ts';
 import { EntryScanner, type EntrySpan } from './entry-scanner.ts';
 import type { HarSource } from './source.ts';
-
-export interface TextForm {
-  readonly encoding: 'utf-8' | 'utf-16le' | 'utf-16be';
-  /** The length of the byte order mark. */
-  readonly offset: number;
-}
 
 export interface RawEntry extends EntrySpan {
   /** From 1, in the order of the file. */
@@ -19,48 +14,30 @@ export interface RawEntry extends EntrySpan {
 const chunkBytes = 2 ** 18;
 /** Enough for a request and a response of the largest size, in base64. */
 const entryMegabytesMax = 128;
-const entryUnitsMax = entryMegabytesMax * 2 ** 20;
+const entryBytesMax = entryMegabytesMax * 2 ** 20;
 const saveHint =
   "dsp record writes one, and so does the Network panel of a browser's developer tools";
-
-/** Windows PowerShell writes UTF-16. JSON starts with ASCII, so a zero byte shows that too. */
-export async function textFormOf(source: HarSource): Promise<TextForm> {
-  const head = (await source.read(0, 3)).toString('hex');
-  if (head === 'efbbbf') return { encoding: 'utf-8', offset: 3 };
-  if (head.startsWith('fffe')) return { encoding: 'utf-16le', offset: 2 };
-  if (head.startsWith('feff')) return { encoding: 'utf-16be', offset: 2 };
-  if (/^..00/.test(head)) return { encoding: 'utf-16le', offset: 0 };
-  return { encoding: head.startsWith('00') ? 'utf-16be' : 'utf-8', offset: 0 };
-}
 
 export class HarJson {
   readonly #path: string;
   readonly #source: HarSource;
-  readonly #form: TextForm;
-  readonly #unitBytes: number;
 
-  constructor(path: string, source: HarSource, form: TextForm) {
+  constructor(path: string, source: HarSource) {
     this.#path = path;
     this.#source = source;
-    this.#form = form;
-    this.#unitBytes = form.encoding === 'utf-8' ? 1 : 2;
   }
 
   /** Yields all entries in the order of the file. Throws a usage error where the file is wrong. */
   async *all(): AsyncGenerator<RawEntry> {
     const scanner = new EntryScanner();
-    const chunkUnits = chunkBytes / this.#unitBytes;
     let number = 0;
-    for (let position = 0; ; position += chunkUnits) {
-      const chunk = await this.#bytesAt({ start: position, end: position + chunkUnits });
+    for (let position = 0; ; position += chunkBytes) {
+      const chunk = await this.#bytesAt({ start: position, end: position + chunkBytes });
       if (position === 0) this.#checkStart(chunk);
       if (chunk.length === 0) break;
-      for (const { start, end } of scanner.scan(this.#unitsOf(chunk))) {
+      for (const { start, end } of scanner.scan(chunk)) {
         const [from, to] = [start - position, end - position];
-        const bytes =
-          from >= 0
-            ? chunk.subarray(from * this.#unitBytes, to * this.#unitBytes)
-            : await this.#bytesAt({ start, end });
+        const bytes = from >= 0 ? chunk.subarray(from, to) : await this.#bytesAt({ start, end });
         number++;
         yield { start, end, number, value: this.#parse(bytes, `entry ${number}`) };
       }
@@ -73,34 +50,23 @@ export class HarJson {
     return this.#parse(await this.#bytesAt(span), 'an entry');
   }
 
-  /** UTF-16 is returned as little-endian. */
-  async #bytesAt({ start, end }: EntrySpan): Promise<Buffer> {
-    const size = this.#unitBytes;
-    const read = await this.#source.read(this.#form.offset + start * size, (end - start) * size);
-    const bytes = read.subarray(0, read.length - (read.length % size));
-    return this.#form.encoding === 'utf-16be' ? bytes.swap16() : bytes;
-  }
-
-  #unitsOf(bytes: Buffer): Uint8Array | Uint16Array {
-    if (this.#unitBytes === 1) return bytes;
-    return new Uint16Array(bytes.buffer, bytes.byteOffset, bytes.length / 2);
-  }
-
-  #decode(bytes: Buffer): string {
-    return bytes.toString(this.#unitBytes === 1 ? 'utf8' : 'utf16le');
+  #bytesAt({ start, end }: EntrySpan): Promise<Buffer> {
+    return this.#source.read(start, end - start);
   }
 
   /** The parser's message is left out, because it quotes the file, which has passwords. */
   #parse(bytes: Buffer, what: string): unknown {
     try {
-      return JSON.parse(this.#decode(bytes));
+      return JSON.parse(decodeText(bytes));
     } catch {
       throw usageError(`${this.#path} is damaged: ${what} is not valid JSON`);
     }
   }
 
   #checkStart(chunk: Buffer): void {
-    const start = this.#decode(chunk).trimStart();
+    // The HAR format prescribes UTF-8, in which JSON has no zero byte.
+    if (chunk.subarray(0, 4).includes(0)) throw this.#notHar('it is not text in UTF-8');
+    const start = decodeText(chunk).trimStart();
     if (start === '' && chunk.length < chunkBytes)
       throw usageError(`${this.#path} is empty`, saveHint);
     if (start.startsWith('version https://git-lfs'))
@@ -118,12 +84,12 @@ export class HarJson {
       throw usageError(
         `${this.#path} is damaged: log.entries is not a list of objects${count > 0 ? ` after entry ${count}` : ''}`,
       );
-    if (scanner.pendingLength > entryUnitsMax)
+    if (scanner.pendingLength > entryBytesMax)
       throw usageError(
         `entry ${count + 1} of ${this.#path} has more than ${entryMegabytesMax} MB, the limit for one request with its response`,
         'record again without that upload or download',
       );
-    if (scanner.outlineLength > entryUnitsMax)
+    if (scanner.outlineLength > entryBytesMax)
       throw this.#notHar(`it has more than ${entryMegabytesMax} MB outside log.entries`);
   }
 
@@ -135,7 +101,7 @@ export class HarJson {
       );
     let outline: unknown;
     try {
-      outline = JSON.parse(scanner.outline());
+      outline = JSON.parse(decodeText(scanner.outline()));
     } catch {
       throw usageError(`${this.#path} is damaged: it is not valid JSON`);
     }

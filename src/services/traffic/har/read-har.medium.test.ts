@@ -25,15 +25,20 @@ describe('the file', () => {
   test.each([
     ['UTF-8', () => text],
     ['UTF-8 with a byte order mark', () => `\ufeff${text}`],
-    ['UTF-16LE', () => utf16('\ufeff')],
-    ['UTF-16BE', () => utf16('\ufeff').swap16()],
-    ['UTF-16 without a byte order mark', () => utf16('')],
     ['gzip', () => gzipSync(text)],
     ["mitmproxy's .zhar", () => deflateSync(text, { level: 9 })],
     ['a zip archive', () => zipOf({ 'har.har': text })],
   ])('may be %s', async (_, content) => {
     const entries = await entriesIn(harFileWith(content()));
     expect(entries.map(({ request }) => request.body.toString())).toEqual([body, '']);
+  });
+
+  test.each([
+    ['UTF-16LE', () => utf16('\ufeff')],
+    ['UTF-16BE', () => utf16('\ufeff').swap16()],
+    ['UTF-16 without a byte order mark', () => utf16('')],
+  ])('is refused in %s', async (_, content) => {
+    await expect(openHar(harFileWith(content()))).rejects.toThrow('it is not text in UTF-8');
   });
 
   test.each([undefined, {}, { status: 0 }])(

@@ -20,7 +20,7 @@ import {
 } from './entry-bodies.ts';
 import { entryHeadOf, type HarFields, stringIn, whyEntrySkipped } from './entry-head.ts';
 import type { EntrySpan } from './entry-scanner.ts';
-import { HarJson, textFormOf } from './har-json.ts';
+import { HarJson } from './har-json.ts';
 import { namedOrigin, OriginTraffic, rankedOrigins } from './origins.ts';
 import { SendingOrder } from './sending-order.ts';
 import { type HarSource, openHarSource } from './source.ts';
@@ -50,12 +50,7 @@ export async function openHar(
 ): Promise<HarFile> {
   await using source = await openHarSource(path);
   const { version } = source;
-  const form = await textFormOf(source);
-  const { origins, order, notHttpCount } = await survey(
-    path,
-    new HarJson(path, source, form),
-    source,
-  );
+  const { origins, order, notHttpCount } = await survey(path, new HarJson(path, source), source);
   const ranked = rankedOrigins(origins.values());
   if (ranked.length === 0)
     throw usageError(
@@ -85,7 +80,7 @@ async function* readEntries(
   await using source = await openHarSource(path);
   const changed = usageError(`${path} has changed while dsp was using it`);
   if (source.version !== version) throw changed;
-  const json = new HarJson(path, source, await textFormOf(source));
+  const json = new HarJson(path, source);
   for (const span of spans) {
     const entry = trafficEntryOf(fields(await json.at(span)), source);
     if (entry === undefined) throw changed;

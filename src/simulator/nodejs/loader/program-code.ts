@@ -8,8 +8,8 @@ import { createRequire, isBuiltin } from 'node:module';
 import { dirname, join, relative } from 'node:path';
 import { messageOf, usageError } from '../../../core/errors.ts';
 import { inRunningCopy, isDspFile } from '../../../core/host/origin.ts';
+import { decodeText } from '../../../core/text/decode-text.ts';
 import { isCounting } from '../../../runtimes/coverage/session.ts';
-import { withoutBom } from '../../../runtimes/coverage/read-source.ts';
 import { noteProgress } from '../limits.ts';
 import type { ProgramEntry } from '../program-entry.ts';
 import { compile, type CompiledFile, type CompileOptions } from './compile.ts';
@@ -72,7 +72,7 @@ export class ProgramCode {
     const { ctimeMs, size } = statSync(path);
     const stamp = `${ctimeMs} ${size}`;
     if (sources.get(path)?.stamp !== stamp) {
-      sources.set(path, { stamp, text: withoutBom(readFileSync(path, 'utf8'))! });
+      sources.set(path, { stamp, text: decodeText(readFileSync(path)) });
       // Resets the watchdog for endless loops, because loading a large application takes long.
       noteProgress();
     }
