@@ -1,12 +1,13 @@
 /** Finds installed programs, including servers that their packages keep off PATH. */
-import { accessSync, constants, globSync, statSync } from 'node:fs';
+import { globSync } from 'node:fs';
 import { delimiter, resolve } from 'node:path';
+import which from 'which';
 
 /** Every installed copy of the program: those on PATH first, then the newest version first. */
-export const installedPaths = (name: string): readonly string[] =>
-  folders()
-    .map((folder) => resolve(folder, name))
-    .filter(isExecutable);
+export function installedPaths(name: string): readonly string[] {
+  const found = which.sync(name, { path: folders().join(delimiter), all: true, nothrow: true });
+  return (found ?? []).map((path) => resolve(path));
+}
 
 function folders(): readonly string[] {
   const { PATH = '', CONDA_PREFIX } = process.env;
@@ -24,12 +25,3 @@ const packageFolders = [
   '/usr/sbin', // Has mysqld, and is only on root's PATH in Debian.
   '/{home/linuxbrew/.linuxbrew,opt/homebrew,usr/local}/opt/{postgresql,mysql,mariadb}*/bin',
 ];
-
-function isExecutable(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return statSync(path).isFile();
-  } catch {
-    return false;
-  }
-}

@@ -1,6 +1,7 @@
 /** Looks a program up as a shell would. Behind a wrapper, a missing one is only an exit status. */
-import { accessSync, constants, existsSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, realpathSync, statSync } from 'node:fs';
 import { basename, delimiter, resolve } from 'node:path';
+import which from 'which';
 import type { Invocation } from './confinement.ts';
 
 /** `searched` is the program's PATH. */
@@ -9,16 +10,21 @@ export function programState(
   searched: string,
   workingFolder: string,
 ): 'executable' | 'not-executable' | 'missing' {
-  const paths = candidatesOf(program, searched, workingFolder);
-  if (paths.some(isProgram)) return 'executable';
-  return paths.some((path) => existsSync(path)) ? 'not-executable' : 'missing';
+  if (programPathOf(program, searched, workingFolder) !== undefined) return 'executable';
+  const folders = program.includes('/') ? ['.'] : searched.split(delimiter);
+  const exists = folders.some((folder) => existsSync(resolve(workingFolder, folder, program)));
+  return exists ? 'not-executable' : 'missing';
 }
 
-export const programPathOf = (
+export function programPathOf(
   program: string,
   searched: string,
   workingFolder: string,
-): string | undefined => candidatesOf(program, searched, workingFolder).find(isProgram);
+): string | undefined {
+  const folders = searched.split(delimiter).map((folder) => resolve(workingFolder, folder));
+  const name = program.includes('/') ? resolve(workingFolder, program) : program;
+  return which.sync(name, { path: folders.join(delimiter), nothrow: true }) ?? undefined;
+}
 
 /**
  * Whether an ordinary user's program needs a setuid bit, as `sudo` does, and every snap through its
@@ -36,17 +42,3 @@ export function gainsPrivileges({
 }
 
 const setuidBit = 0o4000;
-
-function candidatesOf(program: string, searched: string, workingFolder: string): string[] {
-  const folders = program.includes('/') ? ['.'] : searched.split(delimiter);
-  return folders.map((folder) => resolve(workingFolder, folder, program));
-}
-
-function isProgram(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return statSync(path).isFile();
-  } catch {
-    return false;
-  }
-}

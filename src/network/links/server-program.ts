@@ -2,11 +2,10 @@
  * Selects the program that serves the links: the real Toxiproxy if it is found or required,
  * otherwise the embedded one.
  */
-import { constants } from 'node:fs';
-import { access, stat } from 'node:fs/promises';
-import { delimiter, extname, join, resolve } from 'node:path';
+import { delimiter, extname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
+import which from 'which';
 import { environmentError } from '../../core/errors.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import { hash32 } from '../../core/random.ts';
@@ -30,7 +29,7 @@ const responseMsMax = 10_000;
 export async function serverProgram(choice: string): Promise<ServerProgram> {
   if (choice === 'embedded') return embeddedProgram;
   if (choice !== 'auto') return realProgram(await findRequired(choice), `--toxiproxy ${choice}`);
-  const found = await findOnPath(realName);
+  const found = await findProgram(realName);
   return found === undefined ? embeddedProgram : realProgram(found, found);
 }
 
@@ -68,9 +67,7 @@ const flags = (dashes: string, values: Readonly<Record<string, string | number>>
   Object.entries(values).flatMap(([flag, value]) => [dashes + flag, String(value)]);
 
 async function findRequired(choice: string): Promise<string> {
-  const file = resolve(choice);
-  if (await isExecutable(file)) return file;
-  const found = /[/\\]/.test(choice) ? undefined : await findOnPath(choice);
+  const found = (await findProgram(resolve(choice))) ?? (await findProgram(choice));
   if (found !== undefined) return found;
   throw environmentError(
     `--toxiproxy ${choice}: no such program`,
@@ -95,20 +92,8 @@ async function mustBeToxiproxy(file: string, label: string): Promise<void> {
   );
 }
 
-async function findOnPath(name: string): Promise<string | undefined> {
-  const folders = (process.env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '');
-  for (const folder of folders) {
-    const file = join(folder, name);
-    if (await isExecutable(file)) return file;
-  }
-  return undefined;
-}
-
-async function isExecutable(file: string): Promise<boolean> {
-  try {
-    await access(file, constants.X_OK);
-    return (await stat(file)).isFile();
-  } catch {
-    return false;
-  }
+async function findProgram(name: string): Promise<string | undefined> {
+  // An empty entry would stand for the working folder.
+  const path = (process.env['PATH'] ?? '').split(delimiter).filter(Boolean).join(delimiter);
+  return (await which(name, { path, nothrow: true })) ?? undefined;
 }

@@ -1,6 +1,7 @@
 /** Finds the executable of a Maelstrom node, and explains why it cannot be started. */
-import { accessSync, closeSync, constants, openSync, readSync, statSync } from 'node:fs';
-import { basename, delimiter, join, resolve } from 'node:path';
+import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
+import which from 'which';
 import { environmentError } from '../../core/errors.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 
@@ -9,23 +10,17 @@ export const dataVariable = 'DSP_NODE_DATA';
 
 /** The command with the path of its program: in the working folder, or else on PATH. */
 export function executableOf([program = '', ...args]: readonly string[]): readonly string[] {
-  const folders = program.includes('/') ? [] : (process.env['PATH'] ?? '').split(delimiter);
-  const paths = [resolve(program), ...folders.map((folder) => join(folder, program))];
-  const path = paths.find(isFile);
-  if (path === undefined)
-    throw environmentError(
-      `--bin ${program} ${statSync(program, { throwIfNoEntry: false }) ? 'is a folder' : 'does not exist'}: expected the file of the node's program`,
-      'build it first; a relative path begins in the working folder',
-    );
-  try {
-    accessSync(path, constants.X_OK);
-    return [path, ...args];
-  } catch {
+  const path = which.sync(isFile(program) ? resolve(program) : program, { nothrow: true });
+  if (path !== null) return [path, ...args];
+  if (isFile(program))
     throw environmentError(
       `--bin ${program} is not executable: expected a program, or a script that begins with #!`,
       `chmod +x ${quoted(program)}`,
     );
-  }
+  throw environmentError(
+    `--bin ${program} ${statSync(program, { throwIfNoEntry: false }) ? 'is a folder' : 'does not exist'}: expected the file of the node's program`,
+    'build it first; a relative path begins in the working folder',
+  );
 }
 
 /** Advice for a text file without `#!`, which the kernel leaves to `sh`. */
