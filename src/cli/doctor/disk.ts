@@ -3,7 +3,7 @@
  * space.
  */
 import { existsSync } from 'node:fs';
-import { mkdtemp, open, rm, statfs } from 'node:fs/promises';
+import { mkdtempDisposable, open, statfs } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { trueTimeNow, nsPerMs } from '../../core/time.ts';
 import type { DoctorProbe } from './probe.ts';
@@ -40,16 +40,12 @@ function existingParent(folder: string): string {
 
 /** Milliseconds for one write with fsync, as a node's write-ahead log does it. */
 async function syncTime(folder: string): Promise<number> {
-  const scratch = await mkdtemp(join(folder, '.dsp-doctor-'));
-  try {
-    await using file = await open(join(scratch, 'sync'), 'w');
-    const startNs = trueTimeNow();
-    for (let i = 0; i < syncs; i++) {
-      await file.write('x');
-      await file.sync();
-    }
-    return (trueTimeNow() - startNs) / nsPerMs / syncs;
-  } finally {
-    await rm(scratch, { recursive: true });
+  await using scratch = await mkdtempDisposable(join(folder, '.dsp-doctor-'));
+  await using file = await open(join(scratch.path, 'sync'), 'w');
+  const startNs = trueTimeNow();
+  for (let i = 0; i < syncs; i++) {
+    await file.write('x');
+    await file.sync();
   }
+  return (trueTimeNow() - startNs) / nsPerMs / syncs;
 }
