@@ -1,6 +1,6 @@
 /** Reads a package.json: the server's name and start command, its scripts and its dependencies. */
+import stripJsonComments from 'strip-json-comments';
 import { messageOf } from '../../core/errors.ts';
-import { strictJson } from '../../core/text/json-comments.ts';
 import { detected, parsePortNumber, type DetectedFacts } from './detected-facts.ts';
 import { lowerCaseFields } from './project-files.ts';
 
@@ -88,7 +88,7 @@ export const fieldsOfManifest = (text: string): Readonly<Record<string, unknown>
 
 function parsed(text: string): { readonly value?: unknown; readonly problem?: string } {
   try {
-    return { value: JSON.parse(strictJson(text).trim() || '{}') };
+    return { value: JSON.parse(stripJsonComments(text, { trailingCommas: true }).trim() || '{}') };
   } catch (thrown) {
     return { problem: messageOf(thrown).replaceAll(/\s+/g, ' ') };
   }

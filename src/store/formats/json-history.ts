@@ -2,7 +2,7 @@
  * Reads histories in JSON, as elle-cli takes them: one array of objects, or a sequence of objects,
  * usually one per line. The fields are those of Jepsen's operations; see `edn-history.ts`.
  */
-import { comment, strictJson, jsonStringEnd } from '../../core/text/json-comments.ts';
+import stripJsonComments from 'strip-json-comments';
 import { comparedFields, hasNameTwice, isTooDeep, parseJsonExactly } from './exact-json.ts';
 import { isSpace, type Scan } from './edn-tokens.ts';
 import { withLowerCaseFields } from './field-names.ts';
@@ -24,9 +24,13 @@ const newline = 10;
 const quote = 34;
 const slash = 47;
 const openBracket = 91;
+const backslash = 92;
 const closeBracket = 93;
 const openBrace = 123;
 const closeBrace = 125;
+
+/** A line or block comment. It is sticky, so it matches only at its `lastIndex`. */
+const comment = /\/\/[^\n]*|\/\*[^]*?\*\//y;
 
 /** Skips space and comments. */
 function skipSpace(scan: Scan): void {
@@ -58,7 +62,11 @@ function readObject(scan: Scan): RawOperation {
     throw errorAtLine(source, line, `expected the object of an operation, found ${found}`);
   }
   skipObject(scan);
-  return parseOperation(strictJson(text.slice(from, scan.at)), source, line);
+  const written = text.slice(from, scan.at);
+  // Most operations have nothing that looks like a comment or a trailing comma.
+  const isStrict = !/\/[/*]|,\s*[\]}]/.test(written);
+  const json = isStrict ? written : stripJsonComments(written, { trailingCommas: true });
+  return parseOperation(json, source, line);
 }
 
 /** Parses one object; throws a `data` error with file and line. */
@@ -104,6 +112,17 @@ function skipObject(scan: Scan): void {
     }
   }
   throw errorAtLine(source, line, `is not JSON: ${restOfLine(text, from)}`);
+}
+
+/** The index of a string's closing quote, or of the line's end: JSON strings do not span lines. */
+function jsonStringEnd(text: string, begin: number): number {
+  for (let end = begin + 1; end < text.length; end++) {
+    const code = text.charCodeAt(end);
+    if (code === backslash) end++;
+    else if (code === quote) return end;
+    else if (code === newline) return end - 1;
+  }
+  return text.length;
 }
 
 const restOfLine = (text: string, from: number): string =>

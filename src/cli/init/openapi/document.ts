@@ -1,10 +1,10 @@
 /** Reads an OpenAPI or Swagger file, and follows its `$ref`s within the project. */
 import { existsSync, statSync } from 'node:fs';
 import { dirname, relative, resolve, sep } from 'node:path';
+import stripJsonComments from 'strip-json-comments';
 import { readComposeText } from '../../../compose/project/document.ts';
 import { parseYaml } from '../../../compose/project/yaml.ts';
 import { DspError, messageOf, usageError } from '../../../core/errors.ts';
-import { strictJson } from '../../../core/text/json-comments.ts';
 import { objectFields, lowerCaseFields } from '../project-files.ts';
 
 export type ApiFields = Readonly<Record<string, unknown>>;
@@ -77,7 +77,9 @@ function parseFile(path: string): unknown {
     throw usageError('it is not a file of at most 50 MB');
   const text = readComposeText(path, { isLimited: false });
   const parsers = [
-    ...(/^\s*[{/]/.test(text) ? [(): unknown => JSON.parse(strictJson(text))] : []),
+    ...(/^\s*[{/]/.test(text)
+      ? [(): unknown => JSON.parse(stripJsonComments(text, { trailingCommas: true }))]
+      : []),
     (): unknown => parseYaml(text),
   ];
   const errors: unknown[] = [];
