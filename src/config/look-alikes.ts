@@ -3,14 +3,17 @@
  * extension or a misspelt name.
  */
 import { readdirSync } from 'node:fs';
+import leven from 'leven';
 
-/**
- * Matches `dsp`, then `cfg`, `configs`, `configuration` or a misspelling of `config` (4 to 6 of its
- * letters, with an `f`), then an optional extension of JavaScript, TypeScript, JSON, YAML or TOML.
- * Examples: `dsp.confg.ts`, `.dsp-config.yaml`.
- */
-const lookAlike =
-  /^\.?dsp[._-]?((?=[a-z]*f)[config]{4,6}|cfg|configs|configuration)(\.([cm]?[jt]sx?|json[c5]?|ya?ml|toml))?$/i;
+/** `dsp`, a word, and an optional extension of JavaScript, TypeScript, JSON, YAML or TOML. */
+const form = /^\.?dsp[._-]?([a-z]+)(\.([cm]?[jt]sx?|json[c5]?|ya?ml|toml))?$/;
+
+/** Examples: `dsp.confg.ts`, `.dsp-config.yaml`. */
+function isLookAlike(name: string): boolean {
+  const word = form.exec(name.toLowerCase())?.[1];
+  if (word === undefined) return false;
+  return ['cfg', 'configuration'].includes(word) || leven(word, 'config') <= 2;
+}
 
 /** The look-alikes in `folder`, except `validNames`. Empty if the folder cannot be read. */
 export function lookAlikesIn(folder: string, validNames: readonly string[]): readonly string[] {
@@ -18,7 +21,7 @@ export function lookAlikesIn(folder: string, validNames: readonly string[]): rea
     return readdirSync(folder, { withFileTypes: true })
       .filter((entry) => !entry.isDirectory())
       .map(({ name }) => name)
-      .filter((name) => lookAlike.test(name) && !validNames.includes(name));
+      .filter((name) => isLookAlike(name) && !validNames.includes(name));
   } catch {
     return [];
   }

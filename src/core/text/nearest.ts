@@ -1,4 +1,5 @@
 /** "Did you mean …": the valid value nearest to the user's input. */
+import leven from 'leven';
 
 /**
  * The candidate that contains the input, or else the one with the smallest edit distance to it, if
@@ -35,20 +36,4 @@ const listedMax = 30;
 const abbreviationLengthMin = 3;
 
 const distanceOf = (input: string, candidate: string): number =>
-  input.length >= abbreviationLengthMin && candidate.includes(input)
-    ? 0
-    : editDistance(input, candidate);
-
-/** Levenshtein distance, one row at a time. */
-function editDistance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, j) => j);
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i];
-    for (let j = 1; j <= b.length; j++) {
-      const substitution = row[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1);
-      next.push(Math.min(substitution, row[j]! + 1, next[j - 1]! + 1));
-    }
-    row = next;
-  }
-  return row[b.length]!;
-}
+  input.length >= abbreviationLengthMin && candidate.includes(input) ? 0 : leven(input, candidate);
