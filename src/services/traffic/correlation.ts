@@ -5,11 +5,11 @@
  * become. A later request that contains such a value gets the new one. Values that the client made
  * up stay as they are, which is right on a fresh database.
  */
+import { LRUCache } from 'lru-cache';
 import type { ResponseValue } from '../../core/model/traffic.ts';
 import { nounStem } from '../../core/text/inflection.ts';
 import type { TrafficRequest } from './messages.ts';
 import { isIdName, nounOf } from './nouns.ts';
-import { RecentMap } from './recent-map.ts';
 import { cookiePosition, isFromText, isNumericId, uniqueLengthMin } from './response-values.ts';
 import { mapSlots, type RequestSlot, slotsOf } from './slots.ts';
 
@@ -39,11 +39,11 @@ const isAmbiguous = (value: string): boolean =>
 
 export class ValueCorrelation<Source> {
   /** By recorded value. A small number has one binding for each noun, the latest last. */
-  readonly #bindings = new RecentMap<readonly ValueBinding<Source>[]>(valuesMax);
+  readonly #bindings = new LRUCache<string, readonly ValueBinding<Source>[]>({ max: valuesMax });
   /** The ids in the text of reads. A page has many, and any other binding takes precedence. */
-  readonly #inPages = new RecentMap<ValueBinding<Source>>(valuesMax);
+  readonly #inPages = new LRUCache<string, ValueBinding<Source>>({ max: valuesMax });
   /** The long values that a request contained before any response did. */
-  readonly #madeByClient = new RecentMap<true>(valuesMax);
+  readonly #madeByClient = new LRUCache<string, true>({ max: valuesMax });
 
   apply(recorded: TrafficRequest): Correlated<Source> {
     const uses: { slot: RequestSlot; binding: ValueBinding<Source> }[] = [];

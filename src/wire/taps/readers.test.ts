@@ -20,7 +20,7 @@ import {
   type Turn,
   values,
 } from './readers.fixture.ts';
-import { StatementCache } from '../protocols/common/statement-cache.ts';
+import { statementCache } from '../protocols/common/statement-cache.ts';
 
 test.each(conversations)('reads $name', ({ turns, lines }) => {
   for (const size of [Infinity, 7, 1]) expect(readAll(turns, [size]).lines).toEqual(lines);
@@ -80,7 +80,7 @@ test.each([
 });
 
 test('forgets prepared statements that are not used, and keeps those that are', () => {
-  const cache = new StatementCache<number, { sql: string }>();
+  const cache = statementCache<number, { sql: string }>();
   for (let id = 0; id < 100; id++) {
     cache.set(id, { sql: long });
     cache.get(0);

@@ -2,10 +2,10 @@
  * Estimates which earlier requests each one needs, so that a regression test can leave out the
  * others. `dsp shrink` runs the result, and takes all earlier writes if the estimate was too small.
  */
+import { LRUCache } from 'lru-cache';
 import { bareName } from '../../../../checkers/explore/names.ts';
 import type { RowChange } from '../../../core/model/explore.ts';
 import type { TrafficRequest } from '../../traffic/messages.ts';
-import { RecentMap } from '../../traffic/recent-map.ts';
 import { isNumericId } from '../../traffic/response-values.ts';
 import { slotsOf } from '../../traffic/slots.ts';
 import type { DatabaseSchema } from '../footprint.ts';
@@ -33,7 +33,7 @@ const prose = /title|subject|body|desc|content|text|comment|note/i;
 
 export class StepNeeds {
   /** By the id of a row, or by a name that a client chose, the step that last wrote it. */
-  readonly #writers = new RecentMap<number>(20_000);
+  readonly #writers = new LRUCache<string, number>({ max: 20_000 });
   readonly #writes: Write[] = [];
 
   add(

@@ -1,8 +1,8 @@
 /** Remembers the names of objects that the traffic has shown, which later paths may contain. */
+import { LRUCache } from 'lru-cache';
 import { forEachScalar } from '../json-body.ts';
 import type { TrafficRequest } from '../messages.ts';
 import { nounOf } from '../nouns.ts';
-import { RecentMap } from '../recent-map.ts';
 import { basicUserSlot, slotsOf } from '../slots.ts';
 import { normalPathValue, isIdentifyingName, type ServiceUse } from './evidence.ts';
 import { plainWord } from './segments.ts';
@@ -26,11 +26,11 @@ export function plainNamesIn(data: unknown): Set<string> {
 
 export class KnownNames {
   /** The names that clients have given to objects. */
-  readonly given = new RecentMap<true>(namesMax);
+  readonly given = new LRUCache<string, true>({ max: namesMax });
   /** The names that responses have shown. Many are words of the API too. */
-  readonly shown = new RecentMap<true>(namesMax);
+  readonly shown = new LRUCache<string, true>({ max: namesMax });
   /** By a noun and a name, such as `article how-to-cook`. */
-  readonly #members = new RecentMap<true>(4 * namesMax);
+  readonly #members = new LRUCache<string, true>({ max: 4 * namesMax });
 
   /** Whether an object of this collection, such as `articles`, has the name. */
   isMember(collection: string, name: string): boolean {

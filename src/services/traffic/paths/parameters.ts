@@ -6,9 +6,9 @@
  * enough that a word reaches the database: `POST /orders/7/cancel` may store an event `cancel`.
  */
 import { unescape } from 'node:querystring';
+import { LRUCache } from 'lru-cache';
 import { fields } from '../../../core/data/fields.ts';
 import { nounOf } from '../nouns.ts';
-import { RecentMap } from '../recent-map.ts';
 import { normalPathValue, isIdentifyingName, type ServiceUse, type UsedValue } from './evidence.ts';
 import { KnownNames, plainNamesIn } from './known-names.ts';
 import { fileEnding, mountWord, type PathSegment, spellingOf } from './segments.ts';
@@ -42,9 +42,9 @@ function usesOf(word: string, { values }: ServiceUse): UsedValue[] {
 export class PathParameters {
   readonly names = new KnownNames();
   /** The beginnings of paths that a parameter has followed. */
-  readonly #prefixes = new RecentMap<true>(5000);
+  readonly #prefixes = new LRUCache<string, true>({ max: 5000 });
   /** The beginnings of successful paths that end with a word of the API. */
-  readonly #routes = new RecentMap<true>(5000);
+  readonly #routes = new LRUCache<string, true>({ max: 5000 });
 
   /** A value with slashes becomes one segment. `sent` is the JSON of the request. */
   judge(segments: readonly PathSegment[], sent: unknown, use: ServiceUse): JudgedSegment[] {

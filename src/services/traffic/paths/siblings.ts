@@ -5,7 +5,7 @@
  * `approve`, `reject` and `ship` may also run the same statements. So the less the words look like
  * names of rows, the more siblings it takes.
  */
-import { RecentMap } from '../recent-map.ts';
+import { LRUCache } from 'lru-cache';
 import { isIdentifyingName } from './evidence.ts';
 import { type JudgedSegment, pathTemplateOf } from './parameters.ts';
 import { fileEnding, mountWord } from './segments.ts';
@@ -28,7 +28,7 @@ export interface SiblingMatch {
 
 export class SiblingPaths {
   /** By behaviour and general path: the paths so far, or `merged` once there were enough. */
-  readonly #groups = new RecentMap<Map<string, string> | 'merged'>(20_000);
+  readonly #groups = new LRUCache<string, Map<string, string> | 'merged'>({ max: 20_000 });
 
   /** `behaviour` is equal for requests that the service handles alike. */
   add(segments: readonly JudgedSegment[], behaviour: string, hasWritten: boolean): SiblingMatch {

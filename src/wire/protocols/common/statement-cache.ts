@@ -1,11 +1,10 @@
 /**
  * Remembers the prepared statements of a database connection, so that their SQL is known when the
- * client executes them. A client may never close them, so the cache bounds its size with two
- * generations: when the newer one is full, the older one is dropped. Reading an entry copies it to
- * the newer generation, so statements in use survive.
+ * client executes them. A client may never close them, so the least recently used are forgotten.
  */
+import { LRUCache } from 'lru-cache';
 
-const generationCharsMax = 4_000_000;
+const charsMax = 8_000_000;
 /** The overhead that each entry is charged in addition to its SQL, in characters. */
 const entryChars = 500;
 
@@ -15,35 +14,12 @@ const entryChars = 500;
  */
 export const unknownStatement = 'a prepared statement';
 
-export class StatementCache<Key, Value extends { readonly sql: string }> {
-  #newer = new Map<Key, Value>();
-  #older = new Map<Key, Value>();
-  /** The size of the newer generation. */
-  #chars = 0;
-
-  get(key: Key): Value | undefined {
-    const value = this.#newer.get(key);
-    if (value !== undefined || !this.#older.has(key)) return value;
-    return this.set(key, this.#older.get(key)!);
-  }
-
-  set(key: Key, value: Value): Value {
-    this.#chars += charsOf(value) - charsOf(this.#newer.get(key));
-    this.#newer.set(key, value);
-    if (this.#chars > generationCharsMax) {
-      this.#older = this.#newer;
-      this.#newer = new Map();
-      this.#chars = 0;
-    }
-    return value;
-  }
-
-  delete(key: Key): void {
-    this.#chars -= charsOf(this.#newer.get(key));
-    this.#newer.delete(key);
-    this.#older.delete(key);
-  }
-}
-
-const charsOf = (value?: { readonly sql: string }): number =>
-  value === undefined ? 0 : entryChars + value.sql.length;
+export const statementCache = <
+  Key extends string | number,
+  Value extends { readonly sql: string },
+>(): LRUCache<Key, Value> =>
+  new LRUCache({
+    maxSize: charsMax,
+    // The cache would refuse a statement that is larger than itself.
+    sizeCalculation: ({ sql }) => Math.min(entryChars + sql.length, charsMax / 2),
+  });

@@ -22,7 +22,7 @@ import { type Packet, packets, type ValueType } from './packet.ts';
 import { type ReplyParser, MysqlSession, type MysqlStatement } from './session.ts';
 import { Queue } from '../common/queue.ts';
 import { parametersMax } from '../common/rows.ts';
-import { StatementCache, unknownStatement } from '../common/statement-cache.ts';
+import { statementCache, unknownStatement } from '../common/statement-cache.ts';
 
 const commands = {
   query: 0x03,
@@ -58,7 +58,7 @@ export class MysqlReader implements ProtocolReader {
   readonly #client = packets((packet) => this.#request(packet));
   readonly #server = packets((packet) => this.#reply(packet));
   readonly #session = new MysqlSession();
-  readonly #prepared = new StatementCache<number, Prepared>();
+  readonly #prepared = statementCache<number, Prepared>();
   readonly #replies = new Queue<ReplyParser>();
   /** Whether the server's greeting has been read. */
   #hasGreeted = false;
@@ -176,13 +176,15 @@ export class MysqlReader implements ProtocolReader {
   }
 
   *#prepare(sql: string): ReplyParser {
-    const prepared = this.#prepared.set(lastPrepared, { sql, columns: [], types: [] });
+    const prepared: Prepared = { sql, columns: [], types: [] };
+    this.#prepared.set(lastPrepared, prepared);
     this.#listener.prepared?.(sql);
     const reply = yield;
     if (reply.isError) return;
     // The reply has a status byte, the statement's id, and the numbers of columns and parameters.
     const [, id, columns, count] = [1, 4, 2, 2].map((size) => reply.integer(size));
-    this.#prepared.set(id!, prepared).count = count!;
+    prepared.count = count!;
+    this.#prepared.set(id!, prepared);
     yield* this.#session.definitions(count!);
     prepared.columns = yield* this.#session.definitions(columns!);
   }

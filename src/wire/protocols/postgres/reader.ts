@@ -25,7 +25,7 @@ import { Frames } from '../common/frames.ts';
 import { type PostgresColumn, framingOf, PostgresMessage } from './message.ts';
 import { Queue } from '../common/queue.ts';
 import { parametersMax, ResultSummary } from '../common/rows.ts';
-import { StatementCache, unknownStatement } from '../common/statement-cache.ts';
+import { statementCache, unknownStatement } from '../common/statement-cache.ts';
 
 interface Statement {
   readonly sql: string;
@@ -68,10 +68,10 @@ export class PostgresReader implements ProtocolReader {
   readonly #server = new Frames(serverFraming, (bytes, at, size) =>
     this.#reply(new PostgresMessage(bytes, at, size)),
   );
-  readonly #prepared = new StatementCache<string, Statement>();
+  readonly #prepared = statementCache<string, Statement>();
   /** Keyed by SQL, since a driver may describe a statement once and parse it again for each use. */
-  readonly #described = new StatementCache<string, Statement>();
-  readonly #portals = new StatementCache<string, Portal>();
+  readonly #described = statementCache<string, Statement>();
+  readonly #portals = statementCache<string, Portal>();
   readonly #pending = new Queue<Pending>();
   /** The server replies to a request for encryption with a single byte. */
   #awaitsOneByte = false;
@@ -122,7 +122,7 @@ export class PostgresReader implements ProtocolReader {
       // The first byte is P (0x50) for a portal, or S for a prepared statement.
       const isPortal = message.byte() === 0x50;
       const name = message.string();
-      if (type === 'C') return (isPortal ? this.#portals : this.#prepared).delete(name);
+      if (type === 'C') return void (isPortal ? this.#portals : this.#prepared).delete(name);
       const statement = isPortal ? this.#portals.get(name)?.statement : this.#prepared.get(name);
       if (statement && !isPortal) this.#described.set(statement.sql, statement);
       this.#pending.push({ statement, endsWithReady: false });
@@ -169,7 +169,7 @@ export class PostgresReader implements ProtocolReader {
   #bind(message: PostgresMessage): void {
     const name = message.string();
     const statement = this.#prepared.get(message.string());
-    if (statement === undefined) return this.#portals.delete(name);
+    if (statement === undefined) return void this.#portals.delete(name);
     const parameterFormats = message.integers(2);
     const count = message.int16();
     const parameters: string[] = [];
