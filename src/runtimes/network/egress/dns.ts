@@ -1,10 +1,8 @@
-/** Just enough of DNS (RFC 1035, section 4.1) to respond to one question with IPv4 addresses. */
+/** Responds to a DNS query with the IPv4 addresses of a name. */
+import packet, { type Answer, type Packet, type Question } from 'dns-packet';
 
-const headerBytes = 12;
 const nameLengthMax = 253;
 const datagramBytesMax = 512;
-const recordBytes = 16;
-const typeA = 1;
 const nameError = 3;
 
 /**
@@ -12,40 +10,65 @@ const nameError = 3;
  * an empty list if it does not exist. A name that exists has no records of other types.
  */
 export function dnsResponse(
-  query: Buffer,
+  bytes: Buffer,
   addressesOf: (name: string) => readonly string[],
 ): Buffer | undefined {
-  // Only standard queries with exactly one question are accepted. In the third byte, the upper five
-  // bits are the response flag and the opcode, and must be zero.
-  if (query.length <= headerBytes) return undefined;
-  const isStandardQuery = query[2]! < 8;
-  const questionCount = query.readUInt16BE(4);
-  if (!isStandardQuery || questionCount !== 1) return undefined;
-  // The name is a series of labels, each preceded by its length.
-  const labels: string[] = [];
-  let offset = headerBytes;
-  for (; offset < query.length && query[offset] !== 0; offset += query[offset]! + 1)
-    labels.push(query.toString('latin1', offset + 1, offset + 1 + query[offset]!));
-  // The question ends with a zero byte, and two bytes each for its type and its class.
-  const end = offset + 5;
-  if (end > query.length) return undefined;
-  const name = labels.join('.').toLowerCase();
+  const query = queryOf(bytes);
+  if (query === undefined) return undefined;
+  const name = query.question.name.toLowerCase();
   // Names end up in messages, so anything unusual is not passed on.
   const isHostName = name.length <= nameLengthMax && /^\w[\w.-]*$/.test(name);
   const addresses = isHostName ? addressesOf(name) : [];
-  // Only a question of type A gets records, and only as many as fit into one datagram.
-  const recordsMax =
-    query.readUInt16BE(offset + 1) === typeA ? (datagramBytesMax - end) / recordBytes : 0;
-  const records = addresses.slice(0, Math.floor(recordsMax));
-  // An authoritative response with "recursion available", echoing "recursion desired".
-  const flags = [0x84 | (query[2]! & 1), 0x80 | (addresses.length === 0 ? nameError : 0)];
-  return Buffer.concat([
-    // The header: the query's id, the flags, one question, the records, and no other sections.
-    Buffer.of(query[0]!, query[1]!, ...flags, 0, 1, 0, records.length, 0, 0, 0, 0),
-    query.subarray(headerBytes, end),
-    ...records.map((address) => Buffer.of(...recordStart, ...address.split('.').map(Number))),
-  ]);
+  const head = responseTo(query, [], addresses.length === 0 ? nameError : 0);
+  if (query.question.type !== 'A') return head;
+  const records = addresses
+    .slice(0, Math.floor((datagramBytesMax - head.length) / recordBytes))
+    .map((address) => Buffer.of(...recordStart, ...address.split('.').map(Number)));
+  head.writeUInt16BE(records.length, answerCountOffset);
+  return Buffer.concat([head, ...records]);
 }
 
-/** A pointer to the question's name, type A, class IN, one second to live, four bytes of data. */
-const recordStart = [0xc0, headerBytes, 0, typeA, 0, 1, 0, 0, 0, 1, 0, 4];
+/**
+ * A pointer to the question's name, type A, class IN, one second to live, four bytes of data.
+ * dns-packet would repeat the name in each record, so that only 10 addresses of
+ * `raft.default.svc.cluster.local` would fit in a datagram, instead of 29.
+ */
+const recordStart = [0xc0, 12, 0, 1, 0, 1, 0, 0, 0, 1, 0, 4];
+const recordBytes = recordStart.length + 4;
+const answerCountOffset = 6;
+
+interface Query extends Packet {
+  readonly question: Question;
+}
+
+/** Undefined for anything but a standard query with exactly one question. */
+export function queryOf(bytes: Buffer): Query | undefined {
+  try {
+    const message = packet.decode(bytes);
+    const { type, flags = 0, questions = [] } = message;
+    const isStandard = type === 'query' && (flags & opcodeBits) === 0;
+    return isStandard && questions.length === 1
+      ? { ...message, question: questions[0]! }
+      : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+const opcodeBits = 0x7800;
+
+/** An authoritative response with "recursion available", which echoes "recursion desired". */
+export function responseTo(
+  { id, flags = 0, question }: Query,
+  answers: Answer[],
+  code = 0,
+): Buffer {
+  const { AUTHORITATIVE_ANSWER, RECURSION_AVAILABLE, RECURSION_DESIRED } = packet;
+  return packet.encode({
+    id,
+    type: 'response',
+    flags: AUTHORITATIVE_ANSWER | RECURSION_AVAILABLE | (flags & RECURSION_DESIRED) | code,
+    questions: [question],
+    answers,
+  });
+}
