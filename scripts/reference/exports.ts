@@ -1,8 +1,6 @@
-/**
- * The names that a module exports, with the doc comments of their declarations. Sources are read as
- * text, which oxfmt has laid out in one way; an export in another form is an error.
- */
+/** The names that a module exports, with the doc comments of their declarations. */
 import { readFileSync } from 'node:fs';
+import { type ESTree, type ParseResult, parseSync } from 'rolldown/utils';
 
 export interface Exported {
   readonly name: string;
@@ -15,70 +13,85 @@ export interface Exported {
   readonly members: readonly Exported[];
 }
 
-const declaration = /^export (?:abstract |async )?(function|const|class|interface|type)\*? (\w+)/;
-const list = /^export (?:type )?\{([^}]*)\} from '([^']+)'/;
-const namespace = /^export \* as (\w+) from '([^']+)'/;
-
 /** In the order of the source. */
 export const exportsOf = (file: URL): readonly Exported[] => find(file, () => true);
 
 function find(file: URL, isWanted: (name: string) => boolean): readonly Exported[] {
-  const text = readFileSync(file, 'utf8');
-  const found = [...text.matchAll(/^export /gm)].flatMap(({ index }): readonly Exported[] => {
-    const before = text.slice(0, index);
-    const statement = text.slice(index);
-    const [, keyword, name] = declaration.exec(statement) ?? [];
-    if (name !== undefined)
-      return isWanted(name)
-        ? [{ name, keyword: keyword!, ...lastComment(before), members: [] }]
-        : [];
-    const [, names, source] = list.exec(statement) ?? [];
-    if (names !== undefined) return reexported(names, new URL(source!, file), before, isWanted);
-    const [, alias, whole] = namespace.exec(statement) ?? [];
-    if (alias === undefined)
-      throw new Error(`${file.pathname}: cannot read ${statement.split('\n')[0]}`);
-    const target = new URL(whole!, file);
-    const opening = readFileSync(target, 'utf8').split(/(?<=\*\/\n)/)[0]!;
-    return isWanted(alias)
-      ? [{ name: alias, keyword: 'namespace', ...parsed(opening), members: exportsOf(target) }]
-      : [];
+  const { text, program, comments } = sourceOf(file);
+  const found = program.body.flatMap((statement, at): readonly Exported[] => {
+    if (!statement.type.startsWith('Export')) return [];
+    const previousEnd = program.body[at - 1]?.end ?? 0;
+    const comment = comments.findLast(
+      ({ type, start, end }) => type === 'Block' && start >= previousEnd && end <= statement.start,
+    );
+    // A blank line ends the comment of a module.
+    const isAttached = comment && !text.slice(comment.end, statement.start).includes('\n\n');
+    const own = parsed(isAttached ? comment.value : '');
+    if (statement.type === 'ExportAllDeclaration' && statement.exported) {
+      const name = nameOf(statement.exported);
+      if (!isWanted(name)) return [];
+      const target = new URL(statement.source.value, file);
+      const opening = parsed(sourceOf(target).comments[0]?.value ?? '');
+      return [{ name, keyword: 'namespace', ...opening, members: exportsOf(target) }];
+    }
+    if (statement.type === 'ExportNamedDeclaration' && statement.source) {
+      const source = new URL(statement.source.value, file);
+      return statement.specifiers
+        .filter(({ exported }) => isWanted(nameOf(exported)))
+        .map((specifier) => reexported(specifier, source, own));
+    }
+    const declared = statement.type === 'ExportNamedDeclaration' ? statement.declaration : null;
+    const keyword = declared && keywords[declared.type];
+    const named = declared?.type === 'VariableDeclaration' ? declared.declarations[0] : declared;
+    if (!keyword || named?.id?.type !== 'Identifier')
+      throw new Error(
+        `${file.pathname}: cannot read ${text.slice(statement.start).split('\n')[0]}`,
+      );
+    const { name } = named.id;
+    return isWanted(name) ? [{ name, keyword, ...own, members: [] }] : [];
   });
   // Overloads repeat a name, and the first has the comment.
   return found.filter(({ name }, at) => found.findIndex((each) => each.name === name) === at);
 }
 
+const keywords: Readonly<Record<string, string>> = {
+  FunctionDeclaration: 'function',
+  TSDeclareFunction: 'function',
+  VariableDeclaration: 'const',
+  ClassDeclaration: 'class',
+  TSInterfaceDeclaration: 'interface',
+  TSTypeAliasDeclaration: 'type',
+};
+
+/** Keyed by the text. A module is visited once for each name that is exported from it. */
+const syntax = new Map<string, ParseResult>();
+
+function sourceOf(file: URL) {
+  const text = readFileSync(file, 'utf8');
+  const { program, comments } = syntax.getOrInsertComputed(text, () =>
+    parseSync(file.pathname, text),
+  );
+  return { text, program, comments };
+}
+
+const nameOf = (node: ESTree.ModuleExportName): string =>
+  node.type === 'Literal' ? node.value : node.name;
+
 function reexported(
-  names: string,
+  { local, exported }: ESTree.ExportSpecifier,
   source: URL,
-  before: string,
-  isWanted: (name: string) => boolean,
-): readonly Exported[] {
-  return names.split(',').flatMap((item) => {
-    const [original = '', name = original] = item
-      .trim()
-      .replace(/^type /, '')
-      .split(' as ');
-    if (name === '' || !isWanted(name)) return [];
-    const [declared] = find(source, (each) => each === original);
-    if (declared === undefined) throw new Error(`${source.pathname} does not declare ${original}`);
-    const own = lastComment(before);
-    return [{ ...declared, name, deprecated: own.deprecated ?? declared.deprecated }];
-  });
+  own: Comment,
+): Exported {
+  const original = nameOf(local);
+  const [declared] = find(source, (each) => each === original);
+  if (declared === undefined) throw new Error(`${source.pathname} does not declare ${original}`);
+  return { ...declared, name: nameOf(exported), deprecated: own.deprecated ?? declared.deprecated };
 }
 
 type Comment = Pick<Exported, 'summary' | 'deprecated'>;
 
-/** The doc comment with which the text ends; line comments may follow it. */
-function lastComment(before: string): Comment {
-  const text = before.replace(/(\n\/\/.*)*\n$/, '');
-  return parsed(text.endsWith('*/') ? text.slice(`\n${text}`.lastIndexOf('\n/**')) : '');
-}
-
 function parsed(comment: string): Comment {
-  const text = comment
-    .replaceAll(/^\/\*\*|\*\/\s*$/g, '')
-    .replaceAll(/^ \* ?/gm, '')
-    .trim();
+  const text = comment.replaceAll(/^ ?\* ?/gm, '').trim();
   const oneLine = (lines: string): string => lines.replaceAll(/\s+/g, ' ').trim();
   const deprecated = /@deprecated\b([^@]*)/.exec(text)?.[1];
   return {
