@@ -1,13 +1,24 @@
 /**
  * The libraries that the package's build includes (ADR 1). Most processes of dsp need oclif, execa
- * and zod, whose hundreds of files load slowly.
+ * and zod, whose hundreds of files load slowly. Each of the small ones would add 3 to 20 ms.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join } from 'node:path';
 import type { Plugin } from 'rolldown';
 
-const included = new Set(['@oclif/core', '@oclif/plugin-help', 'execa', 'zod']);
+const included = new Set([
+  '@exodus/bytes/encoding-lite.js',
+  '@oclif/core',
+  '@oclif/plugin-help',
+  'dns-packet',
+  'execa',
+  'leven',
+  'lru-cache',
+  'strip-json-comments',
+  'which',
+  'zod',
+]);
 /** oclif loads these only to compile a plugin's TypeScript, or under Yarn's Plug'n'Play. */
 const excluded = new Set(['typescript', 'pnpapi']);
 

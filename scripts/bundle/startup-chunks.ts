@@ -18,9 +18,11 @@ const stages: Readonly<Record<string, readonly string[]>> = {
 
 /**
  * A stage has a chunk for each layer, so that a node does not load the command line for one helper.
- * Imports point down this list, which keeps the chunks free of cycles.
+ * Imports point down this list, or to a library, which keeps the chunks free of cycles.
  */
 const layers: Readonly<Record<string, RegExp>> = {
+  // Nodes need these small libraries too, but not oclif.
+  text: /node_modules\/(leven|strip-json-comments|@exodus\/bytes)\//,
   oclif: /node_modules\//,
   cli: /^src\/cli\//,
   core: /^src\/(core|causes|sql|redaction|wire)\//,

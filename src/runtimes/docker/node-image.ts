@@ -28,6 +28,12 @@ const packages = {
   'pure-rand': 'pure-rand/generator/xoroshiro128plus',
   '@ioredis/commands': '@ioredis/commands',
   'http-parser-js': 'http-parser-js',
+  // The built package has these in its own files.
+  ...(extension === '.ts' && {
+    '@exodus/bytes': '@exodus/bytes/encoding-lite.js',
+    leven: 'leven',
+    'lru-cache': 'lru-cache',
+  }),
 } as const;
 
 /** The path of one of dsp's own modules in the image. */
