@@ -18,6 +18,7 @@ const starters: Readonly<Record<string, string>> = {
   'cli/recording-summary': 'git',
   'core/host/git': 'git',
   'core/host/other-user': 'unshare, setpriv',
+  'core/host/processes': 'what the others ask for',
   'core/host/signal-scope': 'a trial of the limit on signals',
   'core/host/user-program': "users' programs",
   'judge/child': "dsp's judge",
@@ -66,20 +67,53 @@ const starters: Readonly<Record<string, string>> = {
   'simulator/stepping/build': 'the C compiler',
 };
 
+/**
+ * The files that use Node's own module, each with the process that loads it. These processes do not
+ * load execa, which would add about 40 ms of CPU time to the 50 ms in which Node starts.
+ */
+const withoutExeca: Readonly<Record<string, string>> = {
+  'judge/child': 'dsp check',
+  'runtimes/disks/served/host-xattrs': "a disk's file system",
+  'runtimes/disks/served/mount': "a disk's file system",
+  'runtimes/disks/served/page-holder': "a disk's file system",
+  'runtimes/leftovers/host-interface': 'the reapers',
+  'runtimes/leftovers/kernel': 'the reapers',
+  'runtimes/leftovers/lock': 'the reapers',
+  'runtimes/network/egress/guard-main': "the guard of each node's network",
+  'runtimes/supervisor/process-table': 'every command, the reapers and the tracer',
+  'runtimes/supervisor/tags': 'the reapers',
+};
+
+const withoutTypes = (code: string): string => code.replaceAll(/^import type [^;]*;/gm, '');
+const usesNodeModule = (code: string): boolean =>
+  /(from |\(\s*)'(node:)?child_process'/.test(withoutTypes(code));
 const canStartProcesses = (code: string): boolean =>
-  /(from |\(\s*)'((node:)?child_process|execa)'/.test(code.replaceAll(/^import type [^;]*;/gm, ''));
+  usesNodeModule(code) ||
+  /(from |\(\s*)'(execa|(\.|.*\/host)\/processes\.ts)'/.test(withoutTypes(code));
+
+const sources = globSync('{src,nodes,workloads,checkers,nemeses}/**/*.{ts,cjs}', { cwd: root })
+  .filter((path) => !/\.(test|fixture)\.ts$/.test(path))
+  .toSorted()
+  .map((path) => ({ path, code: readFileSync(join(root, path), 'utf8') }));
+const filesWhere = (holds: (code: string) => boolean): string[] =>
+  sources.filter(({ code }) => holds(code)).map(({ path }) => path);
+const pathsOf = (list: object): string[] =>
+  Object.keys(list)
+    .map((name) => `src/${name}.ts`)
+    .toSorted();
 
 test('only the listed files can start a process', () => {
-  const found = globSync('{src,nodes,workloads,checkers,nemeses}/**/*.{ts,cjs}', { cwd: root })
-    .filter((path) => !/\.(test|fixture)\.ts$/.test(path))
-    .filter((path) => canStartProcesses(readFileSync(join(root, path), 'utf8')));
-  const listed = Object.keys(starters).map((name) => `src/${name}.ts`);
-  expect(found.toSorted()).toEqual(listed.toSorted());
+  expect(filesWhere(canStartProcesses)).toEqual(pathsOf(starters));
+});
+
+test('programs are started with execa, except by processes that must start quickly', () => {
+  expect(filesWhere(usesNodeModule)).toEqual(pathsOf(withoutExeca));
 });
 
 test.each([
   ["import { spawn } from 'node:child_process';", true],
   ["const { execa } = await import('execa');", true],
+  ["import { runSync } from '../core/host/processes.ts';", true],
   ["process.getBuiltinModule('child_process')", true],
   ["import type { ChildProcess } from 'node:child_process';", false],
 ])('%s can start a process: %s', (code, expected) => {

@@ -1,7 +1,7 @@
 /** What `dsp record` prints about the file that it has written. */
-import { spawnSync } from 'node:child_process';
 import { basename, dirname } from 'node:path';
 import { plural } from '../core/findings/explore.ts';
+import { runSync } from '../core/host/processes.ts';
 import { quoted } from '../core/text/shell-quoting.ts';
 import type { SavedRecording } from '../services/explore/run/record-traffic.ts';
 import { describeSkipped } from '../services/traffic/skipping.ts';
@@ -23,10 +23,10 @@ export function recordingSummary(recording: SavedRecording, exploreCommand: stri
 
 /** Empty outside a repository, and without git. */
 function gitAdviceFor(file: string): string {
-  const { status } = spawnSync('git', ['check-ignore', '-q', '--', basename(file)], {
+  const { exitCode } = runSync('git', ['check-ignore', '-q', '--', basename(file)], {
     cwd: dirname(file),
     stdio: 'ignore',
   });
-  if (status === 0) return '; git ignores it';
-  return status === 1 ? ', and git does not ignore it: add *.har to .gitignore' : '';
+  if (exitCode === 0) return '; git ignores it';
+  return exitCode === 1 ? ', and git does not ignore it: add *.har to .gitignore' : '';
 }

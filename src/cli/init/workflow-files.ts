@@ -1,8 +1,8 @@
 /** Chooses the paths of the files that `dsp init --ci` writes. */
-import { spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { usageError } from '../../core/errors.ts';
+import { runSync } from '../../core/host/processes.ts';
 import { gitlabFile } from './gitlab-files.ts';
 import { foldersUp, readProjectFile } from './project-files.ts';
 import { type CiService, jobName } from './workflow-text.ts';
@@ -77,11 +77,10 @@ const hasJob = (text: string, name: string): boolean =>
  * may be all that keeps it from deploying, so it is not replaced until its removal is committed.
  */
 function refuseSharedSchedule(root: string, file: string, folder: string): void {
-  const committed = spawnSync('git', ['cat-file', 'blob', `HEAD:${file}`], {
+  const committed = runSync('git', ['cat-file', 'blob', `HEAD:${file}`], {
     cwd: root,
-    encoding: 'utf8',
   });
-  if (committed.status !== 0 || !hasJob(committed.stdout, jobName(folder, 'dsp-nightly'))) return;
+  if (committed.exitCode !== 0 || !hasJob(committed.stdout, jobName(folder, 'dsp-nightly'))) return;
   throw usageError(
     `the committed ${file} has a nightly job, whose schedule would start your own jobs without it`,
     "delete that pipeline schedule on GitLab, commit the removal of dsp's jobs, and repeat this command",

@@ -1,16 +1,16 @@
 /** Asks git which of a project's files it would commit, even if there is no repository yet. */
-import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { environmentError } from '../errors.ts';
 import { homeFolder } from './home.ts';
 import { isWithin, realPath } from './paths.ts';
+import { runSync } from './processes.ts';
 import { scratchFolder } from './scratch-folder.ts';
 
 const git = (folder: string, args: readonly string[], input = '') =>
-  spawnSync('git', args, { cwd: folder, input, encoding: 'utf8', maxBuffer: Infinity });
+  runSync('git', args, { cwd: folder, input, maxBuffer: Infinity });
 
-const hasGit = (): boolean => git('/', ['--version']).status === 0;
+const hasGit = (): boolean => git('/', ['--version']).exitCode === 0;
 
 /** Throws if the folder may have ignored files, and git is not there to name them. */
 export function requireGitFor(folder: string): void {
@@ -43,7 +43,8 @@ export function ignoredAmong(top: string, paths: readonly string[]): Set<string>
   // With the index, git would refuse a path in a submodule.
   const check = (...options: string[]) =>
     git(top, [...options, 'check-ignore', '--no-index', '--stdin', '-z'], paths.join('\0'));
-  const hasResult = ({ status }: ReturnType<typeof git>): boolean => status === 0 || status === 1;
+  const hasResult = ({ exitCode }: ReturnType<typeof git>): boolean =>
+    exitCode === 0 || exitCode === 1;
   let result = existsSync(join(top, '.git')) ? check() : undefined;
   if (result === undefined || !hasResult(result)) {
     // git also refuses the repository of another user, as root finds it in a container.
@@ -62,6 +63,6 @@ export function ignoredAmong(top: string, paths: readonly string[]): Set<string>
 export function unignoredFilesWith(top: string, text: string): string[] {
   if (text.includes('\n')) return [];
   const search = 'grep --no-index --exclude-standard -IFlz -f - -- :!*node_modules/*'.split(' ');
-  const { status, stdout } = git(top, search, text);
-  return status === 0 ? stdout.split('\0').filter(Boolean) : [];
+  const { exitCode, stdout } = git(top, search, text);
+  return exitCode === 0 ? stdout.split('\0').filter(Boolean) : [];
 }

@@ -1,9 +1,9 @@
 /** Runs servers that refuse to run as root, such as PostgreSQL, in a way that this host allows. */
-import { spawnSync } from 'node:child_process';
 import { lchownSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { environmentError } from '../errors.ts';
+import { environmentError, messageOf } from '../errors.ts';
 import { type LinuxCapability, hasCapability, userNamespaceFlags } from './privileges.ts';
+import { runSync } from './processes.ts';
 
 export interface OtherUser {
   /**
@@ -76,8 +76,8 @@ function choose(): OtherUser {
  * Tests a command prefix by running `true` with it. Returns the error, or undefined if it works.
  */
 function failureOf([file, ...args]: readonly string[]): string | undefined {
-  const { status, error, stderr } = spawnSync(file!, [...args, 'true'], { encoding: 'utf8' });
-  return status === 0 ? undefined : (error?.message ?? stderr.trim());
+  const { exitCode, cause, stderr } = runSync(file!, [...args, 'true']);
+  return exitCode === 0 ? undefined : cause === undefined ? stderr.trim() : messageOf(cause);
 }
 
 /** Makes the other user the owner of a data folder, if that user is a real one. */

@@ -3,8 +3,8 @@
  * see landlock(7). Unlike a pid namespace, that needs no privileges, adds no process, and leaves
  * pid files meaningful outside. Perl makes the system calls, which no common tool offers.
  */
-import { spawnSync } from 'node:child_process';
 import type { Invocation, Variables } from './confinement.ts';
+import { runSync } from './processes.ts';
 import { gainsPrivileges } from './program-state.ts';
 
 export interface SignalScope {
@@ -84,9 +84,9 @@ function tryScope(): string | undefined {
   // Processes ignore SIGURG by default.
   const probe = ['/bin/sh', '-c', '! kill -s URG "$PPID" 2>/dev/null'];
   const [file, ...args] = [...scope.prefix, ...probe];
-  const { status, error } = spawnSync(file!, args, { env: scope.variables, stdio: 'ignore' });
-  if (error !== undefined) return `${file} is missing`;
-  return status === 0 ? undefined : 'this kernel has neither Landlock nor seccomp filters';
+  const { exitCode, cause } = runSync(file!, args, { env: scope.variables, stdio: 'ignore' });
+  if (cause !== undefined) return `${file} is missing`;
+  return exitCode === 0 ? undefined : 'this kernel has neither Landlock nor seccomp filters';
 }
 
 export const signalScopeOf = (program: Invocation): SignalScope =>

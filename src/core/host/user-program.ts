@@ -4,9 +4,9 @@
  * lifetime has a default, so a new kind of program cannot lack a guard by omission.
  * `test/user-programs.test.ts` lists the other files that may start a process.
  */
-import { type ChildProcess, spawnSync, type StdioOptions } from 'node:child_process';
-import { execa, type Options } from 'execa';
+import type { ChildProcess, StdioOptions } from 'node:child_process';
 import type { Confinement, Invocation } from './confinement.ts';
+import { runSync, startChild } from './processes.ts';
 import { programKinds } from './program-kinds.ts';
 import { noSignalScope, signalScopeOf } from './signal-scope.ts';
 
@@ -62,22 +62,11 @@ interface Tagging {
 export function startUserProgram(program: UserProgram): ChildProcess {
   const { lifetime } = program;
   const { file, args, options } = guardedCall(program);
-  // execa passes any file descriptor on, although its types allow only the standard ones.
-  const subprocess = execa(file, args, {
-    ...(options as Options),
+  const child = startChild(file, args, {
+    ...options,
     cwd: options.cwd ?? process.cwd(),
     detached: lifetime !== 'foreground',
-    extendEnv: false,
-    reject: false,
-    buffer: false,
   });
-  const child = subprocess.nodeChildProcess;
-  // After an error such as EMFILE, the child is a placeholder without events of its own.
-  if (!child.spawnfile)
-    void subprocess.then(({ cause }) => {
-      child.emit('error', cause);
-      child.emit('close', null, null);
-    });
   const { pid } = child;
   if (pid !== undefined && typeof lifetime === 'object') {
     lifetime.supervisor.started(pid, lifetime.name);
@@ -92,7 +81,7 @@ export function runUserProgramAtExit(
   timeoutMs: number,
 ): void {
   const { file, args, options } = guardedCall(program);
-  spawnSync(file, args, { ...options, timeout: timeoutMs, killSignal: 'SIGKILL' });
+  runSync(file, args, { ...options, timeout: timeoutMs, killSignal: 'SIGKILL' });
 }
 
 function guardedCall(program: UserProgram) {

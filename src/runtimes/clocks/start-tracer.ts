@@ -1,8 +1,8 @@
 /** Starts the clock tracer (`tracer/main.ts`) and connects the controller to it. */
-import { fork } from 'node:child_process';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { environmentError, harnessError } from '../../core/errors.ts';
+import { startChild } from '../../core/host/processes.ts';
 import { connectChild, type Remote } from '../../core/host/rpc.ts';
 import type { TracerApi, TracerFailure } from './messages.ts';
 import { nativeFile } from './native.ts';
@@ -24,9 +24,8 @@ export async function startTracer(): Promise<TracerProcess> {
   const native = await nativeFile();
   // A separate process group lets the tracer survive Ctrl-C, after which the nodes are still
   // needed.
-  const child = fork(program, [native], {
+  const child = startChild(process.execPath, [program, native], {
     detached: true,
-    execArgv: [],
     env: { ...process.env, NODE_OPTIONS: '' },
     serialization: 'advanced',
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],

@@ -1,7 +1,8 @@
 /** Tests whether this host can skew the clock of a process, by running `date` two days ahead. */
-import { type ChildProcess, spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { messageOf } from '../../core/errors.ts';
+import { startChild } from '../../core/host/processes.ts';
 import { nodeIds } from '../../core/model/ids.ts';
 import { hostDate } from '../../core/time.ts';
 import { type ProcessClocks, processClocks } from './clocks.ts';
@@ -21,7 +22,7 @@ export async function noClockSkew(): Promise<NoClockSkew | undefined> {
     await using clocks = await processClocks([node]);
     await clocks.offset(node, 2 * dayMs);
     const [file, ...args] = [...clocks.launcher, 'date', '+%s'];
-    const child = spawn(file, args, { stdio: ['ignore', 'pipe', 'ignore'] });
+    const child = startChild(file, args, { stdio: ['ignore', 'pipe', 'ignore'] });
     try {
       await once(child, 'spawn');
       return await whyNotAhead(clocks, child);

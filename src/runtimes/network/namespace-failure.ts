@@ -1,6 +1,6 @@
 /** Explains why a process could not create namespaces. */
-import type { SpawnSyncReturns } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { messageOf } from '../../core/errors.ts';
 import { hasCapability, ownStatus } from '../../core/host/privileges.ts';
 
 /** Ubuntu has this setting from 23.10 on, and it is 1 by default from 24.04 on. */
@@ -20,11 +20,11 @@ const causes = {
  * `setting` is the path of Ubuntu's restriction, and `status` the content of `/proc/self/status`.
  */
 export function namespaceFailure(
-  { error, stderr }: Pick<SpawnSyncReturns<string>, 'error' | 'stderr'>,
+  { cause, stderr }: { readonly cause?: unknown; readonly stderr: string },
   setting = restriction,
   status = ownStatus,
 ): string {
-  const message = error?.message ?? stderr.trim().split('\n').at(-1) ?? '';
+  const message = cause === undefined ? stderr.trim().split('\n').at(-1)! : messageOf(cause);
   if (/\/proc\/sys\/.*Read-only/.test(message)) return causes.readOnly;
   // The remaining causes apply only to unprivileged processes. Seccomp mode 2 means a filter.
   if (hasCapability('SYS_ADMIN', status)) return message;

@@ -2,10 +2,10 @@
  * Decides whether a run needs the relay (`src/network/relay`), which reads connections and injects
  * faults into single ones, and starts it as a process of this host.
  */
-import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { extname } from 'node:path';
 import { environmentError, messageOf } from '../../core/errors.ts';
+import { startChild } from '../../core/host/processes.ts';
 import { connectChild } from '../../core/host/rpc.ts';
 import { probeScripts } from '../../core/model/roles.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
@@ -53,7 +53,10 @@ export function startRelay(
   program: string = ownProgram,
 ): RelayProcess {
   const [file, ...args] = [...prefix, process.execPath, ...nodeFlags, program] as const;
-  const child = spawn(file, args, { stdio: ['ignore', 'ignore', 'ignore', 'ipc'], detached: true });
+  const child = startChild(file, args, {
+    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+    detached: true,
+  });
   const relay = connectChild<RelayApi>(child, {
     failed: (message) => environmentError(`${name} failed: ${message}`),
     exited: () => environmentError(`${name} has ended`),

@@ -1,11 +1,11 @@
 /** Runs a project's start script once, and records what it starts (ADR 57). */
-import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { environmentError, usageError } from '../../core/errors.ts';
 import type { Variables } from '../../core/host/confinement.ts';
 import { requireGitFor } from '../../core/host/git.ts';
 import { realPath } from '../../core/host/paths.ts';
+import { runSync } from '../../core/host/processes.ts';
 import {
   type ObservedScript,
   type ObservedServer,
@@ -94,7 +94,7 @@ export async function observeStart(
 }
 
 function requireStrace(): void {
-  const version = /version (\d+\.\d+)/.exec(String(spawnSync('strace', ['-V']).stdout))?.[1];
+  const version = /version (\d+\.\d+)/.exec(runSync('strace', ['-V']).stdout)?.[1];
   // Version 5.3 added --seccomp-bpf.
   if (version === undefined || /^([0-4]\.|5\.[0-2]$)/.test(version))
     throw environmentError(

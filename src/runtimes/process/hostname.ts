@@ -1,6 +1,6 @@
 /** Gives a process its own host name, in a UTS namespace; see uts_namespaces(7). */
-import { spawnSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
+import { runSync } from '../../core/host/processes.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { hostnameOf } from '../../core/model/node-addresses.ts';
 import type { Deployment } from '../../core/model/roles.ts';
@@ -50,7 +50,7 @@ const tried = new Map<string, boolean>();
 function canSet(name: string): boolean {
   if (!tried.has(name)) {
     const [file, ...args] = underHostsFile('/dev/null', [...named(name), 'true']);
-    tried.set(name, spawnSync(file!, args).status === 0);
+    tried.set(name, runSync(file!, args).exitCode === 0);
   }
   return tried.get(name)!;
 }

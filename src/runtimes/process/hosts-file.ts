@@ -3,9 +3,9 @@
  * file replaces /etc/hosts. The host itself is not changed. Linux only; without CAP_SYS_ADMIN it
  * needs user namespaces.
  */
-import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { userNamespaceFlags } from '../../core/host/privileges.ts';
+import { runSync } from '../../core/host/processes.ts';
 import { namespaceFailure } from '../network/namespace-failure.ts';
 
 /** `$0` is the hosts file, the rest the command. */
@@ -52,8 +52,8 @@ export function noHostsFile(): string | undefined {
   if (process.platform !== 'linux')
     return 'only Linux gives a process a separate hosts file and loopback addresses';
   const [file, ...args] = underHostsFile('/dev/null', ['true']);
-  const tried = spawnSync(file!, args, { encoding: 'utf8' });
-  if (tried.status === 0) return undefined;
+  const tried = runSync(file!, args);
+  if (tried.exitCode === 0) return undefined;
   return `a process cannot be given a separate hosts file here (${namespaceFailure(tried)}); that needs unshare, and CAP_SYS_ADMIN or user namespaces`;
 }
 

@@ -1,7 +1,7 @@
 /** Gives a process the `boot_id` and the monotonic clock of a machine that has restarted. */
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { runSync } from '../../core/host/processes.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Boot } from '../disks/machines.ts';
 import { underHostsFile } from './hosts-file.ts';
@@ -46,6 +46,6 @@ export function whyNoNewClock({ sharesMonotonicClock }: ClusterSpec): string | u
 function entersTimeNamespace(): boolean {
   const links = ['time', 'time_for_children'].map((name) => `/proc/self/ns/${name}`);
   const [file, ...args] = underHostsFile('/dev/null', [...withClockFrom(1), 'readlink', ...links]);
-  const { status, stdout } = spawnSync(file!, args, { encoding: 'utf8' });
-  return status === 0 && new Set(stdout.trim().split('\n')).size === 1;
+  const { exitCode, stdout } = runSync(file!, args);
+  return exitCode === 0 && new Set(stdout.trim().split('\n')).size === 1;
 }

@@ -1,6 +1,6 @@
 /** Decides whether the test command gets a separate network. The nodes' runtime does not matter. */
-import { spawnSync } from 'node:child_process';
 import { environmentError } from '../../core/errors.ts';
+import { runSync } from '../../core/host/processes.ts';
 import type { NetworkChoice } from '../../core/model/plan.ts';
 import { hasExternalRoles } from '../../core/model/roles.ts';
 import type { System } from '../../core/seams/system.ts';
@@ -23,7 +23,7 @@ export function whyNotIsolated(system: System, choice: NetworkChoice): string | 
 export function noTestMounts(): string | undefined {
   if (process.platform !== 'linux') return 'only Linux has mount namespaces';
   const [file, ...args] = underHostsFile('/dev/null', [...asCallingUser(), 'true']);
-  const tried = spawnSync(file!, args, { encoding: 'utf8' });
-  if (tried.status === 0) return undefined;
+  const tried = runSync(file!, args);
+  if (tried.exitCode === 0) return undefined;
   return /--map-user/.test(tried.stderr) ? 'unshare lacks --map-user' : namespaceFailure(tried);
 }

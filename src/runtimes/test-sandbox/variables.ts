@@ -3,9 +3,9 @@
  * command. An address that it could reach is refused. Any other only gets a warning, because it may
  * be unused, or belong to a server that the tests start on their private loopback.
  */
-import { spawnSync } from 'node:child_process';
 import { usageError } from '../../core/errors.ts';
 import type { Invocation } from '../../core/host/confinement.ts';
+import { runSync } from '../../core/host/processes.ts';
 import { formatOutside } from '../../core/model/outside.ts';
 import type { System } from '../../core/seams/system.ts';
 import { commandLine } from '../../core/text/shell-quoting.ts';
@@ -70,7 +70,7 @@ function resolves(name: string): boolean {
   if (!resolvedNames.has(name)) {
     const code = "dns.lookup(process.argv[1], (error) => error && console.log('unknown'))";
     const env = { ...process.env, NODE_OPTIONS: '' };
-    const { stdout } = spawnSync(process.execPath, ['-e', code, name], { encoding: 'utf8', env });
+    const { stdout } = runSync(process.execPath, ['-e', code, name], { env });
     resolvedNames.set(name, stdout !== 'unknown\n');
   }
   return resolvedNames.get(name)!;

@@ -3,12 +3,12 @@
  * runtime. They run in separate namespaces. If they cannot, they are checked for stray addresses:
  * those of databases that are not part of the system.
  */
-import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import type { Variables } from '../../core/host/confinement.ts';
 import { userNamespaceFlags } from '../../core/host/privileges.ts';
 import { usageError } from '../../core/errors.ts';
+import { runSync } from '../../core/host/processes.ts';
 import { outsideSockets } from '../../core/model/outside.ts';
 import type { Confine } from '../../core/seams/role.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
@@ -30,7 +30,7 @@ export const confineInitFiles =
     if (paths.length === 0) return [];
     const needsNetwork = spec.system.outside?.some((address) => 'host' in address) === true;
     const flags = ['--mount', ...(needsNetwork ? [] : ['--net']), ...userNamespaceFlags];
-    const hasNamespaces = spawnSync('unshare', [...flags, 'true']).status === 0;
+    const hasNamespaces = runSync('unshare', [...flags, 'true']).exitCode === 0;
     if (needsNetwork || !hasNamespaces) {
       const why = hasNamespaces ? 'the system has outside addresses' : 'namespaces are unavailable';
       const scripts = paths.filter((path) => path.endsWith('.sh'));

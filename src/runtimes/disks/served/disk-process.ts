@@ -1,10 +1,10 @@
 /** Starts the process that serves a node's disk (`disk-main.ts`), and connects to it by RPC. */
-import { spawn } from 'node:child_process';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { DiskModel } from '../../../core/faults/disk-model.ts';
 import { userNamespaceFlags } from '../../../core/host/privileges.ts';
 import { environmentError } from '../../../core/errors.ts';
+import { startChild } from '../../../core/host/processes.ts';
 import { connectChild, type Remote } from '../../../core/host/rpc.ts';
 import { nodeFlags } from '../../node-flags.ts';
 import { inMountsOf } from '../../supervisor/namespace-holder.ts';
@@ -46,7 +46,7 @@ export function startDiskProcess(
   const namespaces = ['--mount', ...userNamespaceFlags];
   const command = [process.execPath, ...heapFlags, main] as const;
   const [file, ...args] = [...networkPrefix, 'unshare', ...namespaces, ...command] as const;
-  const child = spawn(file, [...args, folder, seed, model], {
+  const child = startChild(file, [...args, folder, seed, model], {
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     detached: true,
   });

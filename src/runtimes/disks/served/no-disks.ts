@@ -2,7 +2,6 @@
  * Tests whether this host supports served disks, the FUSE file systems on which servers get disk
  * faults. The test, called a trial here, mounts such a file system in a new mount namespace.
  */
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
@@ -10,6 +9,7 @@ import {
   userNamespaceFlags,
   whyUnprivileged,
 } from '../../../core/host/privileges.ts';
+import { startChild } from '../../../core/host/processes.ts';
 import { namespaceFailure } from '../../network/namespace-failure.ts';
 import { mountOptions } from './mount.ts';
 
@@ -83,21 +83,21 @@ async function whyNotMounted(
     'sh',
     ...folders,
   ];
-  const child = spawn('/bin/sh', ['-c', guardScript, 'sh', ...command], { detached: true });
+  const child = startChild('/bin/sh', ['-c', guardScript, 'sh', ...command], { detached: true });
   let stderr = '';
-  child.stderr.on('data', (data: Buffer) => (stderr += data.toString()));
+  child.stderr!.on('data', (data: Buffer) => (stderr += data.toString()));
   const closed = new Promise((resolve) => child.on('close', resolve));
   const outcome = await Promise.race([
-    once(child.stdout, 'data').then(([data]) => String(data).trim()),
+    once(child.stdout!, 'data').then(([data]) => String(data).trim()),
     once(child, 'error').then(([error]) => void (stderr += String(error))),
     closed.then(() => 'failed'),
     sleep(msMax, 'late', { ref: false, ...(signal && { signal }) }).catch(() => 'aborted'),
   ]);
   // Closing its input makes the guard script kill the whole trial.
-  child.stdin.destroy();
+  child.stdin!.destroy();
   await Promise.race([closed, sleep(endMsMax, undefined, { ref: false })]);
-  child.stdout.destroy();
-  child.stderr.destroy();
+  child.stdout!.destroy();
+  child.stderr!.destroy();
   child.unref();
   signal?.throwIfAborted();
   if (outcome === 'mounted') return undefined;

@@ -1,8 +1,9 @@
 /** Starts the programs of this folder. */
-import { type ChildProcess, spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { environmentError } from '../../../core/errors.ts';
+import { startChild } from '../../../core/host/processes.ts';
 import { connectChild, type Remote } from '../../../core/host/rpc.ts';
 import { nodeFlags } from '../../node-flags.ts';
 
@@ -23,7 +24,10 @@ export function startHelper<Api>(
     new URL(`./${name}-main${extname(import.meta.url)}`, import.meta.url),
   );
   const [file, ...args] = [...prefix, process.execPath, ...nodeFlags, program] as const;
-  const child = spawn(file, args, { stdio: ['ignore', 'ignore', 'ignore', 'ipc'], detached: true });
+  const child = startChild(file, args, {
+    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+    detached: true,
+  });
   const client = connectChild<Api>(child, {
     failed: (message) => environmentError(`the UDP ${name} failed: ${message}`),
     exited: (reason) => environmentError(`the UDP ${name} has ended: ${reason}`),

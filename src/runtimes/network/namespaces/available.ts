@@ -1,6 +1,6 @@
 /** Tests whether this host can give nodes separate networks, by setting up a throwaway one. */
-import { spawnSync } from 'node:child_process';
 import { whyUnprivileged } from '../../../core/host/privileges.ts';
+import { runSync } from '../../../core/host/processes.ts';
 import { egressRules } from '../egress/rules.ts';
 import { namespaceFailure } from '../namespace-failure.ts';
 import { addressesOf, nodesMax, prefixOf } from './addresses.ts';
@@ -19,12 +19,11 @@ export function noNetworks(nodes = 1): string | undefined {
   // user namespace can create networks, but cannot connect them to this host.
   const script = `${isRootless ? '' : 'ip link set lo up && '}exec unshare "$@"`;
   const command = [...newNetworkFlags, 'sh', '-c', trialScript, 'sh', trialRules()];
-  const tried = spawnSync('sh', ['-c', script, 'sh', ...command], {
-    encoding: 'utf8',
+  const tried = runSync('sh', ['-c', script, 'sh', ...command], {
     env: { ...process.env, ...toolsEnvironment() },
   });
-  if (tried.status === 0) return undefined;
-  const missing = /\b(ip|nft): (command )?not found/.exec(tried.stderr ?? '')?.[1];
+  if (tried.exitCode === 0) return undefined;
+  const missing = /\b(ip|nft): (command )?not found/.exec(tried.stderr)?.[1];
   if (missing !== undefined) return `${missing} is not installed`;
   // nft prints its error above the offending rule.
   return namespaceFailure({

@@ -7,10 +7,10 @@
  * probe through it would appear connected even if its packets are dropped, so the clients' links
  * are then probed from the clients' namespace.
  */
-import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { extname } from 'node:path';
 import { environmentError } from '../../../core/errors.ts';
+import { startChild } from '../../../core/host/processes.ts';
 import { connectChild } from '../../../core/host/rpc.ts';
 import { clientsHost, type HostId, type Link } from '../../../core/model/ids.ts';
 import type { LinkProbe } from '../../../core/seams/runtime.ts';
@@ -78,7 +78,7 @@ const program = fileURLToPath(new URL(`./prober-main${extname(import.meta.url)}`
 
 function startProgram(prefix: readonly string[], onSpawn: (pid: number) => void): ProberApi {
   const [file, ...args] = [...prefix, process.execPath, ...nodeFlags, program] as const;
-  const child = spawn(file, args, {
+  const child = startChild(file, args, {
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
     serialization: 'advanced',
     detached: true,

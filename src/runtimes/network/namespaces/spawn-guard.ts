@@ -2,10 +2,11 @@
  * Starts a node's guard, the program that blocks its outbound connections, as a process of this
  * host in the node's network namespace.
  */
-import { spawn } from 'node:child_process';
+import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { environmentError, messageOf } from '../../../core/errors.ts';
+import { startChild } from '../../../core/host/processes.ts';
 import { nodeFlags } from '../../node-flags.ts';
 import { type GuardProcess, guardProgram } from '../egress/guard.ts';
 import { inNetworkOf } from './namespaces.ts';
@@ -21,10 +22,10 @@ export async function spawnGuard(
   const [file, ...args] = [...inNetworkOf(keeper), ...program, argument] as const;
   // NODE_OPTIONS is cleared: a preloaded module could write to stdout or open connections.
   const env = { ...process.env, ...toolsEnvironment(), NODE_OPTIONS: '' };
-  const child = spawn(file, args, { env, detached: true });
+  const child = startChild(file, args, { env, detached: true });
   await once(child, 'spawn').catch((cause: unknown) => {
     throw environmentError(`cannot start the guard of a network: ${messageOf(cause)}`);
   });
   onSpawn(child.pid!);
-  return child;
+  return child as ChildProcessWithoutNullStreams;
 }

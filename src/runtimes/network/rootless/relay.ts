@@ -2,11 +2,11 @@
  * Starts the relay (`relay-main.ts`), a child process that carries connections from this host into
  * a run's network when dsp is not root, and hands accepted sockets to it.
  */
-import { spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { environmentError } from '../../../core/errors.ts';
+import { startChild } from '../../../core/host/processes.ts';
 import type { Address } from '../../../core/seams/system.ts';
 import { nodeFlags } from '../../node-flags.ts';
 
@@ -25,7 +25,10 @@ export async function startGatewayRelay(
   onSpawn: (pid: number) => void,
 ): Promise<GatewayRelay> {
   const [file, ...args] = [...prefix, process.execPath, ...nodeFlags, program] as const;
-  const child = spawn(file, args, { stdio: ['ignore', 'ignore', 'pipe', 'ipc'], detached: true });
+  const child = startChild(file, args, {
+    stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+    detached: true,
+  });
   let stderr = '';
   child.stderr!.on('data', (data: Buffer) => (stderr += data.toString()));
   if (child.pid !== undefined) onSpawn(child.pid);

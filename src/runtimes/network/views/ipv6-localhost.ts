@@ -2,10 +2,10 @@
  * Supports members that were written for one host and use `::1`. A run's network has only IPv4, and
  * no firewall rule translates between the families, so a program in each node's network does.
  */
-import { spawn } from 'node:child_process';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { environmentError } from '../../../core/errors.ts';
+import { startChild } from '../../../core/host/processes.ts';
 import { connectChild } from '../../../core/host/rpc.ts';
 import { localhostPortsOf, nodesOnOneHost } from '../../../core/model/node-addresses.ts';
 import type { RuntimeName } from '../../../core/seams/role.ts';
@@ -34,7 +34,7 @@ export async function forwardIpv6Localhost(
   const started = nodes.map(async (node) => {
     const prefix = inNetworkOf(namespaces.nodes.get(node)!);
     const [file, ...args] = [...prefix, process.execPath, ...nodeFlags, program] as const;
-    const child = spawn(file, args, {
+    const child = startChild(file, args, {
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
       detached: true,
     });
