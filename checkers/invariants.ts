@@ -31,7 +31,6 @@ import { discontinuitiesIn } from './observed/discontinuities.ts';
 import { unmatchedNotes } from './observed/unmatched-events.ts';
 import type { NamedChecker } from './spec.ts';
 import { judgeTraces, type InvariantOutcome } from './trace-pass.ts';
-import { getOrAdd } from '../src/core/data/get-or-add.ts';
 import { present } from '../src/core/data/present.ts';
 
 export { clueFinders } from '../nodes/patterns/registry.ts';
@@ -78,7 +77,8 @@ export function invariantChecker(
     const cached = outcomesByTrace.get(trace);
     if (cached?.has(name) === true) return cached;
     const invariants =
-      declared !== undefined || getOrAdd(observedTraces, trace, () => isObservedTrace(trace))
+      declared !== undefined ||
+      observedTraces.getOrInsertComputed(trace, () => isObservedTrace(trace))
         ? declaredInvariants(declared ?? allPatterns, discontinuitiesIn(history))
         : invariantsOf(patternNames);
     const wanted = invariants.filter((each) => checkers.includes(each.name));

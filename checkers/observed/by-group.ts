@@ -4,7 +4,6 @@
  * traces with all others.
  */
 import { firstViolation } from '../../nodes/patterns/observed-judges.ts';
-import { getOrAdd } from '../../src/core/data/get-or-add.ts';
 import { conditionEvents } from '../../src/core/event-rules/node-conditions.ts';
 import { isObserved, type Observed } from '../../src/core/model/observed.ts';
 import type { Trace, Traced, TraceEventName } from '../../src/core/model/trace.ts';
@@ -103,7 +102,7 @@ class GroupsJudge implements EventJudge {
       this.#promisingRoles.add(role);
     if (event.event === 'wait-expired') return this.#onOverdue(event, role);
     if (!Object.hasOwn(this.#invariant.needs.fields, event.event)) return undefined;
-    const group = getOrAdd(this.#groups, name, () => this.#newGroup(name, role));
+    const group = this.#groups.getOrInsertComputed(name, () => this.#newGroup(name, role));
     if (!group.needsCheck.admit(event)) return undefined;
     group.violation ??= group.judge.onEvent(event);
     return this.#isConditional ? undefined : violationIn(group);
@@ -170,7 +169,7 @@ class GroupsJudge implements EventJudge {
   }
 
   #continuityOf(role: string): Continuity {
-    return getOrAdd(this.#continuities, role, () =>
+    return this.#continuities.getOrInsertComputed(role, () =>
       continuityOf(this.#scope.discontinuities, this.#excuses),
     );
   }

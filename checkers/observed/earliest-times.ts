@@ -2,7 +2,6 @@
  * Bounds how early an observed event can have happened. A line may have waited in a buffer since
  * its process started. But a node did not win generation 20 before its status entered 19.
  */
-import { getOrAdd } from '../../src/core/data/get-or-add.ts';
 import { isFromStatus, type Observed, type ObservedStamp } from '../../src/core/model/observed.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 
@@ -14,7 +13,8 @@ export class EarliestTimes {
   readonly #entered = new Map<string, Observed<'generation-entered'>[]>();
 
   note(event: Observed<'generation-entered'>): void {
-    if (isFromStatus(event)) getOrAdd(this.#entered, processOf(event), () => []).push(event);
+    if (isFromStatus(event))
+      this.#entered.getOrInsertComputed(processOf(event), () => []).push(event);
   }
 
   certainNs(event: ObservedStamp & { readonly generation?: number }): number {

@@ -1,5 +1,4 @@
 /** Ways to judge the events of a user's system that several patterns share. */
-import { getOrAdd } from '../../src/core/data/get-or-add.ts';
 import type { ObservedStamp, Observed } from '../../src/core/model/observed.ts';
 import { traceOf, type TraceEventName } from '../../src/core/model/trace.ts';
 import { type EventJudge, type Invariant, violated } from '../../src/core/seams/invariant.ts';
@@ -20,7 +19,9 @@ export function eachStream<Name extends TraceEventName>(
   return {
     onEvent(event) {
       if (isCase(event)) group.countCase();
-      return getOrAdd(judges, group.streamOf(event as ObservedStamp), begin).onEvent(event);
+      return judges
+        .getOrInsertComputed(group.streamOf(event as ObservedStamp), begin)
+        .onEvent(event);
     },
   };
 }
@@ -42,7 +43,7 @@ export function agreeing<Name extends TraceEventName>(
     onEvent(event) {
       const subject = agreement.subjectOf(event);
       if (subject === undefined) return undefined;
-      const first = getOrAdd(firsts, subject, () => event);
+      const first = firsts.getOrInsertComputed(subject, () => event);
       const pair = [first, event] as [Observed, Observed];
       if (agreement.valueOf(first) !== agreement.valueOf(event))
         return group.allKeptData(...pair)

@@ -1,5 +1,4 @@
 /** The guarantees of a consistent core, as far as a user's events can prove them. */
-import { getOrAdd } from '../../../src/core/data/get-or-add.ts';
 import { type Observed, precedes } from '../../../src/core/model/observed.ts';
 import { violated } from '../../../src/core/seams/invariant.ts';
 import { claimOf, observedInvariant } from '../../../src/core/seams/observed-invariant.ts';
@@ -32,8 +31,8 @@ export const observedMoversHaveLeases = observedInvariant({
       onEvent(event) {
         if (event.event === 'lease-consulted') return void checks.set(group.streamOf(event), event);
         if (event.event === 'lease-revoked') {
-          const byToken = getOrAdd(revoked, event.lease, () => new Map());
-          return void getOrAdd(byToken, event.token, () => event);
+          const byToken = revoked.getOrInsertComputed(event.lease, () => new Map());
+          return void byToken.getOrInsertComputed(event.token, () => event);
         }
         const check = checks.get(group.streamOf(event));
         if (check === undefined) return undefined;

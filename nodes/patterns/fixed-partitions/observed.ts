@@ -1,5 +1,4 @@
 /** The guarantees of fixed partitions, as far as a user's events can prove them. */
-import { getOrAdd } from '../../../src/core/data/get-or-add.ts';
 import { ruleInvariant } from '../../../src/core/event-rules/rule-invariant.ts';
 import { type Observed, precedes } from '../../../src/core/model/observed.ts';
 import { violated } from '../../../src/core/seams/invariant.ts';
@@ -31,9 +30,9 @@ export function oneOwner(group: ObservedGroup, ownership: Ownership): ObservedJu
   return {
     onEvent(use) {
       const subject = ownership.subjectOf(use);
-      const states = getOrAdd(owners, subject, () => new Map());
+      const states = owners.getOrInsertComputed(subject, () => new Map());
       if (states.size > 0) group.countCase();
-      const sameState = getOrAdd(states, `${use.change} ${use.partition}`, () => use);
+      const sameState = states.getOrInsertComputed(`${use.change} ${use.partition}`, () => use);
       const owner = states
         .values()
         .find(

@@ -6,7 +6,6 @@
  * The first vote binds the node if it kept running, or if the vote was counted: the candidate
  * received it, or the node itself won. It also does if the user has declared when it is logged.
  */
-import { getOrAdd } from '../../../src/core/data/get-or-add.ts';
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import {
   isBinding,
@@ -54,7 +53,7 @@ export const oneVotePerGeneration = observedInvariant({
         const { voter, candidate } = vote;
         // An id that dsp could not resolve may be another name of the same node.
         if (!group.nodes.has(voter) || !group.nodes.has(candidate)) return undefined;
-        const votes = getOrAdd(ballots, `${voter} ${event.generation}`, () => []);
+        const votes = ballots.getOrInsertComputed(`${voter} ${event.generation}`, () => []);
         if (votes.some((other) => isRepetition(other, vote))) return undefined;
         if (voter !== candidate && votes.every((other) => other.candidate === voter))
           group.countCase();

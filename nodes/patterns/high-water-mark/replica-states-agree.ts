@@ -2,7 +2,6 @@
  * Replicas that have applied the same committed entries have the same data. This also shows a bug
  * behind the log, such as an entry that is applied twice or a snapshot that lacks a key.
  */
-import { getOrAdd } from '../../../src/core/data/get-or-add.ts';
 import { isFromStatus, type Observed, precedes } from '../../../src/core/model/observed.ts';
 import { type Caveat, violated } from '../../../src/core/seams/invariant.ts';
 import { observedInvariant } from '../../../src/core/seams/observed-invariant.ts';
@@ -39,7 +38,10 @@ export const replicaStatesAgree = observedInvariant({
           return undefined;
         }
         isShard = event.seen.group?.includes('/') === true;
-        const byNode = getOrAdd(positions, positionOf(event), () => new Map<string, Digested>());
+        const byNode = positions.getOrInsertComputed(
+          positionOf(event),
+          () => new Map<string, Digested>(),
+        );
         const isRepeated = byNode.get(event.node)?.seen.start === event.seen.start;
         byNode.set(event.node, event);
         // After a loss of data an index may be used again, but not by two replicas at once.

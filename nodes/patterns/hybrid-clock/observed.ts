@@ -1,5 +1,4 @@
 /** The guarantees of a hybrid clock, as far as a user's events can prove them. */
-import { getOrAdd } from '../../../src/core/data/get-or-add.ts';
 import type { Observed } from '../../../src/core/model/observed.ts';
 import { violated } from '../../../src/core/seams/invariant.ts';
 import { claimOf, observedInvariant } from '../../../src/core/seams/observed-invariant.ts';
@@ -28,7 +27,7 @@ export const observedTimesComeFromDates = observedInvariant({
     const clocks = new Map<string, ClockState>();
     return {
       onEvent(event) {
-        const clock = getOrAdd(clocks, group.streamOf(event), () => ({}));
+        const clock = clocks.getOrInsertComputed(group.streamOf(event), () => ({}));
         if (event.event === 'time-given') clock.given = event;
         else clock.dated = event;
         const { previous, dated, given } = clock;

@@ -11,7 +11,6 @@
  * after it, and a poll may miss either of these. So a claim of a status counts only if neither
  * neighbour suggests such a mixture, and only where no log gives the same kind of event.
  */
-import { getOrAdd } from '../../../src/core/data/get-or-add.ts';
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import { isFromStatus, type Observed } from '../../../src/core/model/observed.ts';
 
@@ -33,7 +32,7 @@ export class LeaderClaims {
     // A server reports generation 0 while it loads its state, or if it has no generations.
     if (isFromStatus(claim) && claim.generation === 0) return;
     const { start, stream } = claim.seen;
-    const claims = getOrAdd(this.#streams, `${claim.node} ${start} ${stream}`, () => []);
+    const claims = this.#streams.getOrInsertComputed(`${claim.node} ${start} ${stream}`, () => []);
     const last = claims.at(-1);
     if (last?.generation !== claim.generation || claimedLeader(last) !== claimedLeader(claim))
       claims.push(claim);

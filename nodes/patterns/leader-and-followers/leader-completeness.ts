@@ -5,7 +5,6 @@
  * must be in the log with which any node wins generation 5 or a later one. Only a leader's own mark
  * is used, because that of a follower does not say in which generation the entry was committed.
  */
-import { getOrAdd } from '../../../src/core/data/get-or-add.ts';
 import { isFromStatus, type Observed } from '../../../src/core/model/observed.ts';
 import { type Caveat, violated } from '../../../src/core/seams/invariant.ts';
 import { observedInvariant } from '../../../src/core/seams/observed-invariant.ts';
@@ -58,7 +57,7 @@ export const leadersHoldCommittedEntries = observedInvariant({
     };
     return {
       onEvent(event) {
-        const state = getOrAdd(streams, group.streamOf(event), () => ({}));
+        const state = streams.getOrInsertComputed(group.streamOf(event), () => ({}));
         if (event.event === 'high-water-mark-moved') {
           if (event.generation !== state.led) return undefined;
           hasLoggedMarks ||= !isFromStatus(event);

@@ -1,5 +1,4 @@
 /** The guarantees of elections, as far as the events of a user's system can prove them. */
-import { getOrAdd } from '../../../src/core/data/get-or-add.ts';
 import { majorityOf, type NodeId } from '../../../src/core/model/ids.ts';
 import { isFromStatus, type Observed } from '../../../src/core/model/observed.ts';
 import { violated } from '../../../src/core/seams/invariant.ts';
@@ -23,7 +22,7 @@ export const observedOneLeader = observedInvariant({
     const leaders = new Map<number, LeaderClaim>();
     const judge = (claim: LeaderClaim) => {
       if (claim.event !== 'leader-elected') return undefined;
-      const first = getOrAdd(leaders, claim.generation, () => claim);
+      const first = leaders.getOrInsertComputed(claim.generation, () => claim);
       if (first.node === claim.node || !group.allKeptData(first, claim)) return undefined;
       const summary = `${first.node} and ${claim.node} both led generation ${claim.generation}`;
       return violated(summary, [first, claim]);
@@ -130,7 +129,7 @@ export const observedFollowedLeadersStay = observedInvariant({
     const leftWhileFollowing = new Map<number, Map<NodeId, Observed>>();
     return {
       onEvent(event) {
-        const state = getOrAdd(streams, group.streamOf(event), () => ({}));
+        const state = streams.getOrInsertComputed(group.streamOf(event), () => ({}));
         const { followed } = state;
         if (event.event === 'leader-stepped-down') state.givenUp = followed;
         else if (event.event === 'leader-missed') state.givenUp = event.generation;
@@ -139,7 +138,9 @@ export const observedFollowedLeadersStay = observedInvariant({
           group.countCase();
           delete state.followed;
           if (state.givenUp !== followed)
-            getOrAdd(leftWhileFollowing, followed, () => new Map()).set(event.node, event);
+            leftWhileFollowing
+              .getOrInsertComputed(followed, () => new Map())
+              .set(event.node, event);
         }
         return undefined;
       },

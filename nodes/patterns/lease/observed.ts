@@ -1,5 +1,4 @@
 /** The guarantees of a lease, as far as a user's events can prove them. */
-import { getOrAdd } from '../../../src/core/data/get-or-add.ts';
 import { ruleInvariant } from '../../../src/core/event-rules/rule-invariant.ts';
 import type { Observed } from '../../../src/core/model/observed.ts';
 import { violated } from '../../../src/core/seams/invariant.ts';
@@ -60,7 +59,7 @@ export const revokedLeasesStayRevoked = observedInvariant({
         const { node, lease, token } = event;
         const id = JSON.stringify([group.streamOf(event), lease]);
         if (event.event === 'lease-revoked')
-          return void getOrAdd(revoked, id, () => new Map()).set(token, event);
+          return void revoked.getOrInsertComputed(id, () => new Map()).set(token, event);
         if (revoked.has(id)) group.countCase();
         const revocation = revoked.get(id)?.get(token);
         if (revocation === undefined) return undefined;

@@ -1,5 +1,4 @@
 /** The guarantees of Paxos, as far as a user's events can prove them. */
-import { getOrAdd } from '../../../src/core/data/get-or-add.ts';
 import { ruleInvariant } from '../../../src/core/event-rules/rule-invariant.ts';
 import { majorityOf, type NodeId } from '../../../src/core/model/ids.ts';
 import { isBinding, type Observed } from '../../../src/core/model/observed.ts';
@@ -57,7 +56,7 @@ export const observedLearnedValuesAreChosen = observedInvariant({
           votersMin = Math.min(votersMin, event.voters);
           return undefined;
         }
-        const value = getOrAdd(values, `${event.slot} ${event.value}`, () => ({
+        const value = values.getOrInsertComputed(`${event.slot} ${event.value}`, () => ({
           acceptors: new Set<NodeId>(),
           bystanders: new Set<NodeId>(),
         }));
@@ -118,7 +117,7 @@ export const observedChosenValuesStay = observedInvariant({
       });
     };
     return {
-      onEvent: (event) => void getOrAdd(slots, event.slot, () => []).push(event),
+      onEvent: (event) => void slots.getOrInsertComputed(event.slot, () => []).push(event),
       atEnd: () => firstViolation(slots.values(), judgeSlot),
     };
   },

@@ -6,7 +6,6 @@
  * committed in 4 or 5. A process that went from below 4 to above 5 without appending it had no part
  * in that. Every other node counts as a possible holder.
  */
-import { getOrAdd } from '../../../src/core/data/get-or-add.ts';
 import { majorityOf, type NodeId } from '../../../src/core/model/ids.ts';
 import type { Observed } from '../../../src/core/model/observed.ts';
 import { type InvariantResult, violated } from '../../../src/core/seams/invariant.ts';
@@ -65,7 +64,7 @@ export const observedEntriesOnAMajority = observedInvariant({
         const stream = group.streamOf(event);
         const replica = replicas.get(stream);
         if (event.event === 'voters-counted') {
-          const own = getOrAdd(counts, stream, () => []);
+          const own = counts.getOrInsertComputed(stream, () => []);
           if (own.length > 0) own.at(-1)!.replacedIn = replica?.generation ?? Infinity;
           own.push({ voters: event.voters, replacedIn: Infinity });
           return undefined;
@@ -75,7 +74,7 @@ export const observedEntriesOnAMajority = observedInvariant({
           if (replica) replica.generation = generation;
           else replicas.set(stream, { first: event, generation, appended: new Map() });
         } else if (replica && event.event === 'entry-appended') {
-          const highest = getOrAdd(replica.appended, generation, () => new Map());
+          const highest = replica.appended.getOrInsertComputed(generation, () => new Map());
           const before = highest.get(replica.generation) ?? 0;
           highest.set(replica.generation, Math.max(before, event.index));
         } else if (replica && event.event === 'entry-applied' && replica.generation >= generation) {

@@ -3,7 +3,6 @@
  * certain: they are lines of one stream, a restart lies between them, or the first had arrived
  * before the second can have been written.
  */
-import { getOrAdd } from '../data/get-or-add.ts';
 import type { ValueRule } from '../model/event-rules.ts';
 import { isBinding, precedes } from '../model/observed.ts';
 import type { Caveat } from '../seams/invariant.ts';
@@ -80,7 +79,7 @@ export class NeverDecreases implements RuleJudge {
       return { kind: 'violated', summary, events: evidenceOf(proof, event) };
     }
     keep(
-      getOrAdd(streams, stream, () => []),
+      streams.getOrInsertComputed(stream, () => []),
       next,
     );
     this.#readings.set(key, streams);

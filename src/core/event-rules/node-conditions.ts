@@ -2,7 +2,6 @@
  * What dsp knows about the conditions in which nodes logged their events: the faults that hit them,
  * and how long their lines wait in a buffer. It is read from the events that dsp itself has traced.
  */
-import { getOrAdd } from '../data/get-or-add.ts';
 import type { NodeId } from '../model/ids.ts';
 import { isBinding, type Observed, type ObservedStamp } from '../model/observed.ts';
 import { nsPerMs, nsPerSecond } from '../time.ts';
@@ -49,7 +48,7 @@ export class NodeConditions {
 
   note(event: Observed): void {
     const { node, timeNs } = event;
-    const spans = getOrAdd(this.#spans, node, () => []);
+    const spans = this.#spans.getOrInsertComputed(node, () => []);
     const openOf = (name: string): FaultSpan[] =>
       spans.filter(({ family, untilNs }) => family === name && untilNs === Infinity);
     if (event.event === 'started') {

@@ -1,5 +1,4 @@
 /** Follows who holds a lock, from the events with which nodes acquire, use and release it. */
-import { getOrAdd } from '../data/get-or-add.ts';
 import type { HolderRule } from '../model/event-rules.ts';
 import type { NodeId } from '../model/ids.ts';
 import { openKeysMax } from './kept-events.ts';
@@ -53,7 +52,7 @@ export class Tenures {
       this.isFull = true;
       return undefined;
     }
-    const lock = getOrAdd(this.locks, key, (): Lock => new Map());
+    const lock = this.locks.getOrInsertComputed(key, (): Lock => new Map());
     const latest = lock.get(event.node);
     const own = latest && processOf(latest.first) === processOf(event) ? latest : undefined;
     const generation = valueOf(event, rule.generation);

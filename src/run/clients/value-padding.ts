@@ -11,7 +11,6 @@ import {
   padValue,
   unpadValue,
 } from '../../core/data/padded-value.ts';
-import { getOrAdd } from '../../core/data/get-or-add.ts';
 import { hash32, logUniform, type Random, seededRandom } from '../../core/random.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import type { PadValue, Session, Value } from '../../core/seams/system.ts';
@@ -53,7 +52,7 @@ export class ValuePadding {
 
   readonly pad: PadValue = (key, value) => {
     const id = hash32(JSON.stringify([key, value]));
-    const length = getOrAdd(this.#lengths, id, () =>
+    const length = this.#lengths.getOrInsertComputed(id, () =>
       this.#padsNext(key) ? this.#drawLength() : 0,
     );
     return length === 0 ? value : padValue(key, value, length);

@@ -1,5 +1,4 @@
 /** Finds the line that comes closest to each matcher of a rule, for as long as none has matched. */
-import { getOrAdd } from '../../core/data/get-or-add.ts';
 import { eventsOfRule } from '../../core/model/event-rules.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Seen } from '../../core/model/trace.ts';
@@ -47,7 +46,7 @@ export class NearestLines {
   /** For a line without an event. */
   offer(node: LoggingNode, { text, location }: LocatedLine): void {
     const { declaration } = node;
-    const events = getOrAdd(this.#words, declaration, () => wordsByEvent(declaration));
+    const events = this.#words.getOrInsertComputed(declaration, () => wordsByEvent(declaration));
     if (events.length === 0 || ++this.#lines > linesMax) return;
     for (const [name, words] of events) {
       if (this.#matched.has(name)) continue;

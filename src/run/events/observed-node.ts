@@ -2,7 +2,6 @@
 import { eventLabels } from '../../../nodes/patterns/registry.ts';
 import { present } from '../../core/data/present.ts';
 import { messageOf } from '../../core/errors.ts';
-import { getOrAdd } from '../../core/data/get-or-add.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Seen, Traced } from '../../core/model/trace.ts';
 import type { ObservedEvent } from '../../core/seams/events.ts';
@@ -107,7 +106,7 @@ export class ObservedNode {
   /** Undefined unless a rule needs to know when the node's lines were written. */
   flushesOf(stream: string): StreamFlushes | undefined {
     if (this.declaration.rules.length === 0) return undefined;
-    return getOrAdd(this.#flushes, stream, () => new StreamFlushes(this.#startNs));
+    return this.#flushes.getOrInsertComputed(stream, () => new StreamFlushes(this.#startNs));
   }
 
   markTruncated(stream: string): void {

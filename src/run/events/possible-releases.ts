@@ -5,7 +5,6 @@
  * Such a line follows the node's last acquisition, and only once, unlike `cannot renew the lock`.
  * It has a word of the matcher, unless the node has acquired again, and so notices its losses.
  */
-import { getOrAdd } from '../../core/data/get-or-add.ts';
 import type { HolderRule } from '../../core/model/event-rules.ts';
 import type { RoleDeclaration } from './declarations.ts';
 import { type LocatedLine, wordsOf } from './nearest-lines.ts';
@@ -44,7 +43,7 @@ export class PossibleReleases {
     const form = line.text.replaceAll(/\w*\d\w*/g, '');
     if (this.#lines.size === formsMax && !this.#lines.has(form))
       this.#lines.delete(this.#lines.keys().next().value!);
-    getOrAdd(this.#lines, form, () => ({ first: line, count: 0 })).count += 1;
+    this.#lines.getOrInsertComputed(form, () => ({ first: line, count: 0 })).count += 1;
   }
 
   /** The last such line for this release. */

@@ -3,7 +3,6 @@
  * wait for what a rule still expects. It decides no verdict: checkers judge the traces again.
  */
 import { type Continuity, continuityOf } from '../../../checkers/observed/continuity.ts';
-import { getOrAdd } from '../../core/data/get-or-add.ts';
 import { ownExit } from '../../core/event-rules/node-conditions.ts';
 import { judgeOfRule } from '../../core/event-rules/rule-invariant.ts';
 import type { RuleJudge } from '../../core/event-rules/rule-judge.ts';
@@ -145,8 +144,8 @@ export class RuleWatch {
 
   #judgeOf(rule: PlannedRule, { seen: { group = '' } }: Observed): RuleJudge {
     const isUsers = this.#run.plan.eventRules?.some(({ name }) => name === rule.name);
-    const judges = getOrAdd(this.#judges, rule.name, () => new Map<string, RuleJudge>());
-    return getOrAdd(judges, isUsers ? '' : group, () =>
+    const judges = this.#judges.getOrInsertComputed(rule.name, () => new Map<string, RuleJudge>());
+    return judges.getOrInsertComputed(isUsers ? '' : group, () =>
       judgeOfRule(rule, { ...this.#continuity, countCase() {} }),
     );
   }

@@ -1,5 +1,4 @@
 /** Turns the exact trace of a demo into what dsp might have observed of it from outside. */
-import { getOrAdd } from '../../../src/core/data/get-or-add.ts';
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Seen, Traced } from '../../../src/core/model/trace.ts';
 import type { Random } from '../../../src/core/random.ts';
@@ -42,7 +41,7 @@ export function degrade(
 function processesOf(events: readonly Traced[]): Process[] {
   const byNode = new Map<NodeId, Process[]>();
   for (const event of events) {
-    const processes = getOrAdd(byNode, event.node, () => []);
+    const processes = byNode.getOrInsertComputed(event.node, () => []);
     const last = processes.at(-1);
     if (event.event !== 'started') {
       last?.events.push(event);
@@ -91,10 +90,10 @@ function asLines(
       event.event === 'leader-elected' && random.chance(0.3) ? [event, event] : [event],
     )
     .map((event) => {
-      const stream = getOrAdd(streamNames, event.event, () =>
+      const stream = streamNames.getOrInsertComputed(event.event, () =>
         source === 'log' && random.chance(0.3) ? 'stderr' : 'stdout',
       );
-      const state = getOrAdd(streams, stream, () => ({ line: 0, flushNs: 0 }));
+      const state = streams.getOrInsertComputed(stream, () => ({ line: 0, flushNs: 0 }));
       if (state.flushNs < event.timeNs)
         state.flushNs = event.timeNs + random.integer(0, delayMsMax) * nsPerMs;
       return Object.assign({}, event, {

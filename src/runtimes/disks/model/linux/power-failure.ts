@@ -1,6 +1,5 @@
 /** Applies a power failure to a tree that behaves as on Linux: first the journal, then the data. */
 import assert from 'node:assert';
-import { getOrAdd } from '../../../../core/data/get-or-add.ts';
 import { randomState } from '../../../../core/faults/crash-state.ts';
 import type { PowerLoss } from '../../../../core/faults/power-loss.ts';
 import type { Random } from '../../../../core/random.ts';
@@ -38,7 +37,7 @@ export function previewFailure(tree: FileTree, wanted: string): FailurePreview {
     tree,
     wanted,
     (state) => withLargeFilesWhole(recipeNamed(state)),
-    (file, end) => getOrAdd(copies, file, () => file.scratchCopy(end)).file,
+    (file, end) => copies.getOrInsertComputed(file, () => file.scratchCopy(end)).file,
   );
   return {
     loss,

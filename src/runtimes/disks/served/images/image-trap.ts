@@ -2,7 +2,6 @@
  * Stops the changes to a served disk when it offers a crash state that has no image yet. Unlike
  * `CrashTrap`, it carries the held requests out afterwards, so the node only sees a slow disk.
  */
-import { getOrAdd } from '../../../../core/data/get-or-add.ts';
 import {
   type CrashPoint,
   crashPointName,
@@ -148,8 +147,7 @@ export class ImageTrap {
 
   #noteIfCovered(moment: Moment): boolean {
     if (this.#recording === undefined || this.#wanted(moment).length > 0) return false;
-    const covered = getOrAdd(
-      this.#recording.covered,
+    const covered = this.#recording.covered.getOrInsertComputed(
       crashPointName(moment.point),
       () => new Set(),
     );
