@@ -263,6 +263,13 @@ const banned: readonly {
     except: /\.(test|fixture)\.ts$|^src\/wire\/protocols\//,
   },
   {
+    what: "a split or join of a step's name: use src/core/model/step-id.ts",
+    pattern:
+      /\b(id|step|word)\.(split|(last)?[iI]ndexOf|includes|(starts|ends)With)\((\/\[?|['`][\w-]*)[:+@]|\bid: (`[^`]*[:+@]\$\{|.*\.join\('[:+@]'\))/,
+    in: /^(src\/(sweep|services\/sweep|run\/(sweeps|verdict|promises|shards)|causes|explain|report|campaign\/(search|shrink)|core\/(findings|promises))|scripts\/tables)\//,
+    except: /\.(test|fixture)\.ts$/,
+  },
+  {
     what: 'a wait of a step that ignores its timeout: use `until`, `requireWrites` or `lastUntil`',
     pattern: /^\s*(?:if .*\) |else )?await [\w.#]*controls\.waitFor/,
     in: /^src\/(services\/)?sweep\//,

@@ -10,6 +10,7 @@ import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { ActionLog, type PerformedAction } from '../../src/core/history/performed-actions.ts';
 import { stepIn } from '../../src/core/history/sweep-spans.ts';
 import type { Census, ServersRead } from '../../src/core/model/effects.ts';
+import { kindOfStep } from '../../src/core/model/step-id.ts';
 import type { SweepStep } from '../../src/core/model/sweep.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 import { doneTwice } from './done-twice.ts';
@@ -106,8 +107,7 @@ export class EffectJudge {
     const step = this.#steps.at(-1)!;
     const lost = this.#ledger.add(census.locations, {
       isOverdue: (id) => calmIds.has(id),
-      stoppedServer:
-        step.fault.startsWith('kill') || step.fault === 'restart' ? step.target : undefined,
+      stoppedServer: ['kill', 'restart'].includes(kindOfStep(step.id)) ? step.target : undefined,
     });
     for (const id of lost) this.#lostIn.set(id, step);
     for (const source of census.reads ?? []) this.#sources.set(source.id, source);

@@ -1,4 +1,5 @@
 /** The tables whose rows `dsp explain` prints too, from the descriptions in `src/explain`. */
+import { kindOfStep } from '../../src/core/model/step-id.ts';
 import { checkerDescriptions, claimOfChecker } from '../../src/explain/checkers.ts';
 import { descriptionsIn } from '../../src/explain/findings/description.ts';
 import { findingGroups } from '../../src/explain/findings/groups.ts';
@@ -35,7 +36,7 @@ export function stepConditionsTable(): readonly Row[] {
   const all = Object.values(stepTables).flatMap(({ steps }) => steps);
   const byCondition = Map.groupBy(all, ({ condition }) => condition);
   const rows = [...byCondition].flatMap(([condition, same]) => {
-    const kinds = same.flatMap(({ ids }) => ids.map((id) => id.split(':', 1)[0]!));
+    const kinds = same.flatMap(({ ids }) => ids.map(kindOfStep));
     return condition === undefined ? [] : [[codes(kinds), condition]];
   });
   return [['step', 'condition'], ...rows];

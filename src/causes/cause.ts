@@ -1,11 +1,12 @@
 /** The possible causes in a history: the steps of a sweep, or single faults. */
 import { fields } from '../core/data/fields.ts';
-import { parseCrashPoint } from '../core/faults/crash-point.ts';
+import { crashPointName } from '../core/faults/crash-point.ts';
 import { isCrashState } from '../core/faults/crash-state.ts';
 import { groupsAmong, targetLabelOf } from '../core/faults/fault-aim.ts';
 import { type Fault, faultTimeline } from '../core/faults/timeline.ts';
 import type { Entry } from '../core/history/entry.ts';
 import type { StepSpan } from '../core/history/sweep-spans.ts';
+import { crashPointOf, parseStepId, printStepId } from '../core/model/step-id.ts';
 
 interface CauseSpan {
   /** Indexes of the history; `to` is exclusive, and may be infinite. */
@@ -73,14 +74,16 @@ export function wholeStepOf({ id, from, to, marks, ended }: StepSpan): StepCause
 /** One cause for each state that a step at a crash point has left, and otherwise the whole step. */
 export function stepCausesOf(span: StepSpan): StepCause[] {
   const whole = wholeStepOf(span);
-  const point = span.id.split('+').at(-1)!;
-  if (point.includes('@') || parseCrashPoint(point) === undefined) return [whole];
+  const id = parseStepId(span.id);
+  const crash = crashPointOf(id);
+  if (id.form !== 'point' || id.state !== undefined || crash === undefined) return [whole];
+  const point = crashPointName(crash);
   const crashes = faultCausesIn(span.marks).filter(
     ({ fault: { evidence } }) => evidence['at'] === point && isCrashState(evidence.state ?? ''),
   );
   if (crashes.length === 0) return [whole];
   return crashes.map(({ fault, from, nodes, files }, index) => ({
-    id: `${span.id}@${fault.evidence.state!}`,
+    id: printStepId({ ...id, state: fault.evidence.state! }),
     from: index === 0 ? span.from : from,
     to: crashes[index + 1]?.from ?? span.to,
     seconds: whole.seconds / crashes.length,

@@ -1,6 +1,7 @@
 /** The scenario that a finding's evidence suggests. No run has shown that it fails. */
 import type { Finding } from '../core/findings/verdict.ts';
 import type { Entry } from '../core/history/entry.ts';
+import { isInFirstStart, parseStepId } from '../core/model/step-id.ts';
 import { describeCause } from './cause.ts';
 import { scenarioNameOf, scenarioSource } from './script.ts';
 import { inHistoryOrder, suspectsOf } from './suspects.ts';
@@ -17,7 +18,7 @@ const rounds = 5;
 
 /** For a cluster. Undefined for a finding in a first start, which no scenario can repeat. */
 export function suggestScenario(finding: Finding, marks: readonly Entry[]): Suggestion | undefined {
-  if (finding.step?.startsWith('first-start+')) return undefined;
+  if (isInFirstStart(parseStepId(finding.step ?? ''))) return undefined;
   const { own, blamed } = suspectsOf(finding, marks);
   const causes = inHistoryOrder(blamed, own);
   const statements = translateCauses(causes, { marks });

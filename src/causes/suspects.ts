@@ -8,6 +8,7 @@ import { type Finding, lastEntryOf } from '../core/findings/verdict.ts';
 import type { Entry } from '../core/history/entry.ts';
 import { withLastingStep } from '../core/history/lasting-step.ts';
 import { spanAt, type StepSpan, stepSpans } from '../core/history/sweep-spans.ts';
+import { namesUserScenario } from '../core/model/scenarios.ts';
 import { type PossibleCause, faultCausesIn, stepCausesOf, wholeStepOf } from './cause.ts';
 
 /** Each list is in the order of the history. All are empty if no fault came before the finding. */
@@ -61,7 +62,7 @@ export const inHistoryOrder = (...lists: readonly (readonly PossibleCause[])[]):
   [...new Set(lists.flat())].toSorted((a, b) => a.from - b.from);
 
 /** A user's scenario is code that a run's folder must not supply. */
-const isUsersScenario = ({ id }: StepSpan): boolean => id.startsWith('scenario:');
+const isUsersScenario = ({ id }: StepSpan): boolean => namesUserScenario(id);
 
 const causesOfStep = (span: StepSpan): PossibleCause[] =>
   span.fault === 'storm' || isUsersScenario(span) ? faultCausesIn(span.marks) : stepCausesOf(span);

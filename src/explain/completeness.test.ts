@@ -8,6 +8,7 @@ import { checkerNames } from '../../checkers/registry.ts';
 import { readPages, root } from '../../scripts/reference/pages.ts';
 import { productSource } from '../../test/support/finding-types.ts';
 import { allKept, linuxStates, posixStates } from '../core/faults/crash-state.ts';
+import { kindOfStep } from '../core/model/step-id.ts';
 import { serviceCatalogue } from '../services/sweep/catalogue.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { clusterCatalogue } from '../sweep/cluster/catalogue.ts';
@@ -17,7 +18,6 @@ import { checkers } from './checkers.ts';
 import { explanationsOf, topics } from './explain.ts';
 import type { Topic } from './explanation.ts';
 import { invariants } from './patterns.ts';
-import { kindOfStep } from './steps/tables.ts';
 import { crashStates, steps } from './steps/explain-step.ts';
 import { gaps } from './steps/gaps.ts';
 

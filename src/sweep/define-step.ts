@@ -2,6 +2,7 @@
  * Defines steps that hit the nodes of a role: one for each role that they suit, and each target.
  */
 import type { FaultValue } from '../../nemeses/fault-values.ts';
+import { stepName } from '../core/model/step-id.ts';
 import type { SweepStep } from '../core/model/sweep.ts';
 import type { RoleNodes } from '../core/model/topology.ts';
 import type { ScenarioCluster, ScenarioContext } from '../core/seams/scenario.ts';
@@ -76,7 +77,7 @@ export function defineStep<const Target extends string>(
   return {
     name,
     family,
-    manuals: [{ ids: [typeof target === 'string' ? `${name}:${target}` : name], ...manual }],
+    manuals: [{ ids: [typeof target === 'string' ? stepName(name, target) : name], ...manual }],
     nemeses: [...new Set([...familiesOf(faults), ...optionalFaults])],
     steps(system) {
       const ofRoles = targetRolesOf(system)
@@ -128,7 +129,7 @@ function cellOf(
 ): SweepStep {
   const [column, row] = columns === 'targets' ? [target, name] : [name, target];
   return {
-    id: [name, ...role, target].join(':'),
+    id: stepName(name, ...role, target),
     fault: column,
     target: [...role, row].join(' '),
     group,
@@ -145,13 +146,14 @@ function aliasesInRole(
   { role, target }: StepAim,
   { plan }: SweptSystem,
 ): string[] {
-  const scopes = namesOf(role).map((name) => `:${name}`);
-  const scoped = words.flatMap((word) => scopes.map((scope) => word + scope));
-  const ids = ['', ...scopes].map((scope) => `${words[0]}${scope}:${target}`);
+  const scopes = namesOf(role).map((name) => [name]);
+  const inRole = (...rest: string[]) =>
+    words.flatMap((word) => scopes.map((scope) => stepName(word, ...scope, ...rest)));
+  const ids = [[], ...scopes].map((scope) => stepName(words[0]!, ...scope, target));
   // A role that is not declared as replicated is skipped by the target `all`, whichever targets
   // its traffic gives it. No step of a replicated role skews all clocks, so that word is free too.
   const isDeclared = plan.roles!.some(({ name, replicated }) => name === role.name && replicated);
-  const ofDeclared = words.includes('clock') ? scoped : [];
-  const asWhole = (isDeclared ? ofDeclared : [...words, ...scoped]).map((word) => `${word}:all`);
-  return [...ids, ...scoped, ...asWhole];
+  const ofDeclared = words.includes('clock') ? inRole('all') : [];
+  const ofOthers = [...words.map((word) => stepName(word, 'all')), ...inRole('all')];
+  return [...ids, ...inRole(), ...(isDeclared ? ofDeclared : ofOthers)];
 }

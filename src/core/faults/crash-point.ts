@@ -42,11 +42,14 @@ export const crashPointName = (point: CrashPoint): string =>
 export const changesDisk = ({ call }: DiskCall): boolean =>
   changingCalls.some((each) => each === call);
 
+/** Whether it has only characters that `filePatternOf` leaves in a path. */
+export const isFilePattern = (word: string): boolean => /^[\w./*-]+$/.test(word);
+
 /** The inverse of `diskCallName`; undefined for any other string. */
 export function parseDiskCall(name: string): DiskCall | undefined {
-  const [, callName, files] = /^(\w+):([\w./*-]+)$/.exec(name) ?? [];
+  const [, callName, files = ''] = /^(\w+):(.+)$/.exec(name) ?? [];
   const call = diskCalls.find((each) => each === callName);
-  return call === undefined || files === undefined ? undefined : { call, files };
+  return call !== undefined && isFilePattern(files) ? { call, files } : undefined;
 }
 
 /** The inverse of `crashPointName`; undefined for any other string. */

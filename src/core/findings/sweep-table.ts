@@ -2,7 +2,8 @@
  * The results of a sweep (a run that tries one fault per step), and the wording that all outputs
  * share for them.
  */
-import { diskCalls } from '../faults/crash-point.ts';
+import { diskCallName } from '../faults/crash-point.ts';
+import { parseStepId, type PointStepId, pointWays } from '../model/step-id.ts';
 import type { TryCounts } from '../model/sweep-tries.ts';
 import type {
   OmissionCause,
@@ -102,7 +103,8 @@ export function gridsOf(steps: readonly StepResult[]): StepGrid[] {
   // The kind is `clients` for the clients' links, `→` for other links, and undefined for a role.
   const kindOf = ({ target, group }: StepResult) => group ?? /^clients(?= |$)|→/.exec(target)?.[0];
   return Array.from(Map.groupBy(planned, kindOf).values(), (group) => {
-    if (group.every(isAtPoint)) return pointGridOf(group);
+    const atPoints = group.flatMap(withPoint);
+    if (atPoints.length === group.length) return pointGridOf(atPoints);
     const faults = [...new Set(group.map(({ fault }) => fault))];
     const targets = Map.groupBy(group, ({ target }) => target);
     const rows = Array.from(targets, ([target, targetSteps]) => ({
@@ -117,22 +119,26 @@ export function gridsOf(steps: readonly StepResult[]): StepGrid[] {
 
 const faultsInRowMax = 5;
 
-const pointWays = ['before', 'after', 'fail', 'hold'];
-const pointFaults = new Set(pointWays.flatMap((way) => diskCalls.map((call) => `${way}-${call}`)));
+interface StepAtPoint extends PointStepId {
+  readonly step: StepResult;
+}
 
-const isAtPoint = ({ fault }: StepResult): boolean => pointFaults.has(fault);
+function withPoint(step: StepResult): StepAtPoint[] {
+  const id = parseStepId(step.id);
+  return id.form === 'point' ? [{ ...id, step }] : [];
+}
 
 /** A row for each call and file. With a column for each call, most of twenty would be empty. */
-function pointGridOf(steps: readonly StepResult[]): StepGrid {
-  const wayOf = ({ fault }: StepResult): string => fault.split('-')[0]!;
-  const callOf = ({ fault, target }: StepResult): string => `${fault.split('-')[1]}:${target}`;
-  const faults = pointWays.filter((way) => steps.some((step) => wayOf(step) === way));
-  const byFile = [...Map.groupBy(steps, ({ target }) => target).values()].flat();
+function pointGridOf(points: readonly StepAtPoint[]): StepGrid {
+  const callOf = ({ call, step }: StepAtPoint): string =>
+    diskCallName({ call, files: step.target });
+  const faults = pointWays.filter((way) => points.some((point) => point.way === way));
+  const byFile = [...Map.groupBy(points, ({ step }) => step.target).values()].flat();
   const rows = Array.from(Map.groupBy(byFile, callOf), ([target, ofCall]) => ({
     target,
-    cells: faults.map((way) => ofCall.find((step) => wayOf(step) === way)),
+    cells: faults.map((way) => ofCall.find((point) => point.way === way)?.step),
   }));
-  return { title: steps[0]!.group ?? '', faults, rows };
+  return { title: points[0]!.step.group ?? '', faults, rows };
 }
 
 /** Turns a grid of one row, such as the shapes of partitions, so that it fits a page. */

@@ -1,17 +1,23 @@
 /** How plans and results name the scenarios of users. */
 import type { Plan } from './plan.ts';
+import { parsePlainId, kindOf, stepName } from './step-id.ts';
 import type { SweepStep } from './sweep.ts';
 
 /** The option behind `--scenario`: a file, or the name of a configured scenario. */
 export const sweepScenario = 'sweep.scenario';
 
 export const scenarioStepName = (name: string): SweepStep => ({
-  id: `scenario:${name}`,
+  id: stepName('scenario', name),
   fault: 'scenario',
   target: name,
   group: 'your scenarios',
   isScenario: true,
 });
+
+export function namesUserScenario(name: string): boolean {
+  const id = parsePlainId(name);
+  return kindOf(id) === 'scenario' && id.scope.length > 0;
+}
 
 export const isUserScenario = ({ fault, isScenario }: SweepStep): boolean =>
   fault === 'scenario' && isScenario === true;

@@ -1,5 +1,6 @@
 /** A usage error about a setting that may be valid once a part of a Compose cluster is a role. */
 import { DspError } from '../errors.ts';
+import { parseStepId, roleInWord, scopeWordsOf } from './step-id.ts';
 
 export class UnknownRoleError extends DspError {
   /** The words of the setting that may be meant as roles. */
@@ -13,4 +14,4 @@ export class UnknownRoleError extends DspError {
 
 /** `id` is like `slow:api:db`, `kill:n1+n2:all` or `partition:api:all-from-db`. */
 export const unknownStep = (id: string, message: string, hint: string): DspError =>
-  new UnknownRoleError(id.split(/:(?:one|all)-from-|[:+]/).slice(1), message, hint);
+  new UnknownRoleError(scopeWordsOf(parseStepId(id)).map(roleInWord), message, hint);

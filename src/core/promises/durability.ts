@@ -1,5 +1,6 @@
 /** `durability`: the harshest crash that acknowledged writes survive. */
 import { durabilities, type Durability } from '../model/promises.ts';
+import { stepName } from '../model/step-id.ts';
 import type { PromiseDefinition, Violation } from './definition.ts';
 import {
   claimsOneCopy,
@@ -11,7 +12,8 @@ import {
 } from './losses.ts';
 import { isAmong } from './values.ts';
 
-const ofMany = (family: string): string[] => [`${family}:all`, `${family}:majority`];
+const ofMany = (family: string): string[] =>
+  ['all', 'majority'].map((target) => stepName(family, target));
 
 const crashesBeyond: Readonly<Record<Durability, readonly string[]>> = {
   'power-loss': [],

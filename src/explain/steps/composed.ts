@@ -1,5 +1,6 @@
 /** Explains composed steps and their parts, from the parts' own descriptions. */
 import { nemeses } from '../../../nemeses/registry.ts';
+import { parsePlainId, scopeText } from '../../core/model/step-id.ts';
 import type { StepPart } from '../../core/seams/step-parts.ts';
 import { builtInParts } from '../../sweep/steps/composed/registry.ts';
 import { type Explanation, type Fact, optionalFact, type Topic } from '../explanation.ts';
@@ -39,8 +40,7 @@ function isOwnName(name: string): boolean {
 
 /** Undefined unless the id has three parts, of which dsp knows at least one. */
 export function explainComposed(id: string): Explanation | undefined {
-  const [kind = '', ...rest] = id.split(':');
-  const names = kind.split('+');
+  const { parts: names, scope } = parsePlainId(id);
   const parts = names.map((name, at) => [partNamed(name)].find((part) => part?.kind === kinds[at]));
   if (names.length !== kinds.length || parts.every((part) => part === undefined)) return undefined;
   const facts = kinds.map((each, at): Fact => {
@@ -53,8 +53,8 @@ export function explainComposed(id: string): Explanation | undefined {
     what: 'A node is put into a situation and hit by a fault, and the ending keeps its peers from repairing it',
     facts: [
       ...facts,
-      ...optionalFact('role', rest.slice(0, -1).join(':')),
-      ...outcomeFacts(rest.length > 0 ? id : undefined),
+      ...optionalFact('role', scopeText(scope.slice(0, -1))),
+      ...outcomeFacts(scope.length > 0 ? id : undefined),
     ],
     page,
   };

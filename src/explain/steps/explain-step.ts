@@ -2,18 +2,27 @@
  * Finds the descriptions of a step by its id. No configuration is loaded, so a part of the id that
  * is not a known target is taken for a name from the user's system, such as a role.
  */
+import {
+  kindOf,
+  kindOfStep,
+  parsePlainId,
+  type PlainStepId,
+  printStepId,
+  scopeText,
+  stepName,
+} from '../../core/model/step-id.ts';
 import type { StepManual } from '../../sweep/step.ts';
 import { type Explanation, optionalFact, type Topic } from '../explanation.ts';
 import { explainComposed } from './composed.ts';
 import { definitionFacts } from './definitions.ts';
 import { outcomeFacts } from './outcomes.ts';
 import { describeState, explainPoint, pointFaults, stateDescriptions } from './points.ts';
-import { kindOfStep, stepTables } from './tables.ts';
+import { stepTables } from './tables.ts';
 import { describeTarget, targetNamesOf } from './targets.ts';
 
-/** One of a description's ids, split at its colons. */
+/** A description with one of its ids. */
 interface Form extends StepManual {
-  readonly parts: readonly string[];
+  readonly id: PlainStepId;
   readonly page: string;
   readonly isOfService: boolean;
 }
@@ -21,20 +30,20 @@ interface Form extends StepManual {
 const forms: readonly Form[] = Object.values(stepTables).flatMap((table) => {
   const common = { page: table.page, isOfService: table === stepTables.services };
   return table.steps.flatMap((step) =>
-    step.ids.map((id) => ({ ...common, ...step, parts: id.split(':') })),
+    step.ids.map((id) => ({ ...common, ...step, id: parsePlainId(id) })),
   );
 });
 
 export const steps: Topic = {
   title: 'steps',
   names: [
-    ...forms.map(({ parts }) => parts.join(':')),
+    ...forms.map(({ id }) => printStepId(id)),
     ...Object.values(pointFaults).map(({ id }) => id),
   ],
   explain(id) {
     const point = explainPoint(id);
     if (point) return [point];
-    const described = formsOf(id).map((form) => explanationOf(id, form));
+    const described = formsOf(parsePlainId(id)).map((form) => explanationOf(id, form));
     return described.length > 0 ? described : [explainComposed(id) ?? []].flat();
   },
 };
@@ -59,37 +68,41 @@ export const crashStates: Topic = {
 };
 
 /** The ids that a misspelt one may have meant: each kind with its other parts, and each target. */
-export function stepsLike(id: string): string[] {
-  const [kind = '', ...rest] = id.split(':');
-  const withKinds = steps.names.map((name) => [kindOfStep(name), ...rest].join(':'));
-  const withTargets = targetNamesOf(kind).map((target) =>
-    [kind, ...rest.slice(0, -1), target].join(':'),
+export function stepsLike(misspelt: string): string[] {
+  const id = parsePlainId(misspelt);
+  const withKinds = steps.names.map((name) => stepName(kindOfStep(name), ...id.scope));
+  const withTargets = targetNamesOf(kindOf(id)).map((target) =>
+    stepName(id.parts, ...id.scope.slice(0, -1), target),
   );
   return [...withKinds, ...withTargets].filter((each) => steps.explain(each).length > 0);
 }
 
 const isPlaceholder = (part: string): boolean => /^[A-Z]+$/.test(part);
-const endsInTarget = ({ parts }: Form): boolean =>
-  parts.length > 1 && !isPlaceholder(parts.at(-1)!);
+const endsInTarget = ({ id: { scope } }: Form): boolean =>
+  scope.length > 0 && !isPlaceholder(scope.at(-1)!);
 
-function formsOf(id: string): readonly Form[] {
-  const [kind = '', ...rest] = id.split(':');
-  const ofKind = formsOfKind(kind);
-  const last = rest.at(-1);
+function formsOf(id: PlainStepId): readonly Form[] {
+  const kind = kindOf(id);
+  const ofKind = formsOfKind(id.parts);
+  const last = id.scope.at(-1);
   if (last === undefined) return ofKind;
-  if (rest.includes('') || targetNamesOf(kind).some((target) => isSlip(last, target))) return [];
+  if (id.scope.includes('') || targetNamesOf(kind).some((target) => isSlip(last, target)))
+    return [];
   const withTargets = describeTarget(kind, last) === undefined ? [] : ofKind.filter(endsInTarget);
   // `lost-reply:api:one` would be ambiguous, but a role is rarely named like a target.
-  if (withTargets.length > 0) return narrowed(withTargets, ({ parts }) => parts.at(-1) === last);
-  const withNames = ofKind.filter((form) => form.parts.length > 1 && !endsInTarget(form));
-  return narrowed(withNames, ({ parts }) => parts.length === rest.length + 1);
+  if (withTargets.length > 0) return narrowed(withTargets, (form) => form.id.scope.at(-1) === last);
+  const withNames = ofKind.filter((form) => form.id.scope.length > 0 && !endsInTarget(form));
+  return narrowed(withNames, (form) => form.id.scope.length === id.scope.length);
 }
 
 /** `compact+kill` is a step of a custom fault, whose name dsp cannot know. */
-function formsOfKind(kind: string): readonly Form[] {
-  const named = (name: string) => forms.filter(({ parts }) => parts[0] === name);
-  const own = named(kind);
-  return own.length > 0 ? own : named(kind.replace(/^[^+]+\+/, 'ACTION+'));
+function formsOfKind(parts: readonly string[]): readonly Form[] {
+  const named = (names: readonly string[]) =>
+    forms.filter(({ id }) => kindOf(id) === stepName(names));
+  const own = named(parts);
+  return own.length > 0 || parts.length === 1 || parts[0] === ''
+    ? own
+    : named(parts.with(0, 'ACTION'));
 }
 
 /** The forms that pass the test, or all if none does. */
@@ -111,35 +124,37 @@ function isSlip(word: string, target: string): boolean {
   });
 }
 
-function explanationOf(id: string, form: Form): Explanation {
-  const [kind = '', ...rest] = id.split(':');
-  const isWhole = (rest.length > 0 || form.parts.length === 1) && !/\b[A-Z]{4,}\b/.test(id);
-  const hasTarget = rest.length > 0 && endsInTarget(form);
-  const hasFixedTarget = form.finds !== undefined;
+function explanationOf(name: string, form: Form): Explanation {
+  const id = parsePlainId(name);
+  const { scope } = id;
+  const isWhole = (scope.length > 0 || form.id.scope.length === 0) && !/\b[A-Z]{4,}\b/.test(name);
+  const hasTarget = scope.length > 0 && endsInTarget(form);
+  const isOneOfTargets = endsInTarget(form) && form.finds === undefined;
+  const generalScope = isOneOfTargets ? form.id.scope.slice(0, -1) : form.id.scope;
   return {
-    name: isWhole ? id : form.parts.join(':').replace(/:[a-z-]+$/, hasFixedTarget ? '$&' : ''),
+    name: isWhole ? name : stepName(form.id.parts, ...generalScope),
     kind: 'step',
-    what: withNames(form, kind, rest),
+    what: withNames(form, id),
     facts: [
-      ...optionalFact('role', hasTarget ? rest.slice(0, -1).join(':') : undefined),
-      ...optionalFact('target', hasTarget ? describeTarget(kind, rest.at(-1)!) : undefined),
+      ...optionalFact('role', hasTarget ? scopeText(scope.slice(0, -1)) : undefined),
+      ...optionalFact('target', hasTarget ? describeTarget(kindOf(id), scope.at(-1)!) : undefined),
       ...optionalFact('finds', form.finds),
       ...optionalFact('patterns', form.patterns?.join(', ')),
       ...optionalFact('counts if', form.condition),
-      ...definitionFacts(form.parts[0]!, form.isOfService),
-      ...outcomeFacts(isWhole ? id : undefined),
+      ...definitionFacts(kindOf(form.id), form.isOfService),
+      ...outcomeFacts(isWhole ? name : undefined),
     ],
     page: form.page,
   };
 }
 
 /** The description, with the names from the id in the place of its placeholders. */
-function withNames({ what, parts }: Form, kind: string, rest: readonly string[]): string {
-  const placeholders = parts.slice(1);
-  const names = new Map([['ACTION', kind.split('+', 1)[0]!]]);
+function withNames({ what, id }: Form, { parts, scope }: PlainStepId): string {
+  const placeholders = id.scope;
+  const names = new Map([['ACTION', parts[0]!]]);
   for (const [at, placeholder] of placeholders.entries()) {
     // The last name takes the remainder, as in `crash-images:catch-up:follower`.
-    const name = rest.slice(at, at === placeholders.length - 1 ? undefined : at + 1).join(':');
+    const name = scopeText(scope.slice(at, at === placeholders.length - 1 ? undefined : at + 1));
     if (name !== '') names.set(placeholder, name);
   }
   return what.replaceAll(/\b[A-Z]+\b/g, (word) =>

@@ -1,4 +1,5 @@
 /** What a sweep lists as not tested although it has no step for it. */
+import { kindOf, parsePlainId } from '../../core/model/step-id.ts';
 import { topicOf } from '../explanation.ts';
 
 const descriptions: Readonly<Record<string, readonly [what: string, next: string, page: string]>> =
@@ -117,5 +118,8 @@ const named = topicOf(
 /** The gaps of a service end in a role, as in `failover:db`. */
 export const gaps = {
   ...named,
-  explain: (name: string) => named.explain(name.replace(/^(failover|silent):.+/, '$1')),
+  explain(name: string) {
+    const kind = kindOf(parsePlainId(name));
+    return named.explain(kind === 'failover' || kind === 'silent' ? kind : name);
+  },
 };

@@ -1,6 +1,12 @@
 /** Explains the steps at points, whose ids are composed: `start+after-rename:snap.tmp@zeros`. */
-import { diskCalls, type DiskCallName } from '../../core/faults/crash-point.ts';
+import type { DiskCallName } from '../../core/faults/crash-point.ts';
 import { onlyLostPrefix } from '../../core/faults/crash-state.ts';
+import {
+  isInFirstStart,
+  parseStepId,
+  type PointStepId,
+  stepName,
+} from '../../core/model/step-id.ts';
 import { type Explanation, type Fact, optionalFact } from '../explanation.ts';
 import { linuxStateDescriptions, posixStateDescriptions } from './crash-states.ts';
 import { outcomeFacts } from './outcomes.ts';
@@ -56,35 +62,33 @@ export const pointLeads = {
   'first-start+': 'A node of a new cluster starts on an empty folder',
 };
 
-const pointId = new RegExp(
-  String.raw`^(?<prefix>.+\+)?(?<way>${Object.keys(pointFaults).join('|')})-` +
-    String.raw`(?<call>${diskCalls.join('|')})(?::(?<files>[^@+]+)(?:@(?<state>[^+]+))?)?$`,
-);
-
-/** Undefined if the id is not that of a step at a point. Its files may be left out. */
-export function explainPoint(id: string): Explanation | undefined {
-  const { prefix = '', way, call, files, state } = pointId.exec(id)?.groups ?? {};
-  const stateFacts = state === undefined ? [] : factsOfState(state);
-  if (way === undefined || stateFacts === undefined) return undefined;
-  const { what, page } = pointFaults[way as keyof typeof pointFaults];
-  const object = files ?? (call === 'line' ? 'that the step names' : 'a file');
+/** Undefined if the name is not that of a step at a point. Its files may be left out. */
+export function explainPoint(name: string): Explanation | undefined {
+  const whole = parseStepId(name);
+  const hasFiles = whole.form === 'point';
+  const id = hasFiles ? whole : parseStepId(stepName(name, 'FILES'));
+  if (id.form !== 'point' || (!hasFiles && id.files !== 'FILES')) return undefined;
+  const stateFacts = id.state === undefined ? [] : factsOfState(id.state);
+  if (stateFacts === undefined) return undefined;
+  const { what, page } = pointFaults[id.way];
+  const anyObject = id.call === 'line' ? 'that the step names' : 'a file';
   return {
-    name: id,
+    name,
     kind: 'step at a point',
-    what: what.replace('CALL', () => `${calls[call as DiskCallName]} ${object}`),
+    what: what.replace('CALL', () => `${calls[id.call]} ${hasFiles ? id.files : anyObject}`),
     facts: [
-      ['reached by', pointLeads[leadOf(prefix)]],
+      ['reached by', pointLeads[leadOf(id)]],
       ...stateFacts,
-      ...outcomeFacts(files === undefined ? undefined : id),
+      ...outcomeFacts(hasFiles ? name : undefined),
     ],
-    page: prefix === 'first-start+' ? 'docs/reference/disks.md#the-first-start' : page,
+    page: isInFirstStart(id) ? 'docs/reference/disks.md#the-first-start' : page,
   };
 }
 
-function leadOf(prefix: string): keyof typeof pointLeads {
-  if (Object.hasOwn(pointLeads, prefix)) return prefix as keyof typeof pointLeads;
-  if (prefix.endsWith('+start+')) return 'before-sync:log@torn+start+';
-  return prefix.startsWith('catch-up:') ? 'catch-up:follower+' : 'compact+';
+function leadOf({ source, occasion }: PointStepId): keyof typeof pointLeads {
+  if (source === undefined) return occasion === undefined ? '' : `${occasion}+`;
+  if (source.form === 'point') return 'before-sync:log@torn+start+';
+  return source.scope.length > 0 ? 'catch-up:follower+' : 'compact+';
 }
 
 export const stateDescriptions = new Map(

@@ -39,6 +39,3 @@ export const stepTables = {
   holders: tableAt('docs/guides/rules.md#steps-for-a-lock', 'holders'),
   events: tableAt('docs/guides/rules.md#the-steps', 'events'),
 };
-
-/** `kill` of `kill:db:leader`: the name of the step's definition. */
-export const kindOfStep = (id: string): string => id.split(':', 1)[0]!;

@@ -5,6 +5,7 @@ import { sampleFindings } from '../../core/findings/finding-title.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
+import { isInFirstStart, parseStepId } from '../../core/model/step-id.ts';
 import { redactStored } from '../../redaction/records.ts';
 import { withoutFloods } from '../../core/text/floods.ts';
 import { lineBreak, quotesLog } from '../../core/text/quoted-lines.ts';
@@ -99,7 +100,8 @@ const bareBrief = (
 
 function locate(finding: Finding, cluster: ClusterRecord): LocatedFinding | undefined {
   // A first start has a separate cluster, so no fault or log of this one concerns it.
-  const symptom = finding.step?.startsWith('first-start') ? undefined : symptomOf(finding, cluster);
+  if (isInFirstStart(parseStepId(finding.step ?? ''))) return undefined;
+  const symptom = symptomOf(finding, cluster);
   return symptom && { finding, symptom, suspects: suspectFaults(finding, symptom, cluster) };
 }
 

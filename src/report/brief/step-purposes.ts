@@ -1,4 +1,5 @@
 /** What the sweep's steps try to bring about, where their faults alone do not show it. */
+import { parseStepId, plainIdOf } from '../../core/model/step-id.ts';
 
 const purposes = new Map([
   [
@@ -45,7 +46,7 @@ const purposes = new Map([
 
 /** Empty for any other step. */
 export function purposeNotes(step = ''): string[] {
-  const names = step.split(':', 1)[0]!.split('+');
+  const names = plainIdOf(parseStepId(step))?.parts ?? [];
   const purpose = names.map((name) => purposes.get(name)).find(Boolean);
   return purpose === undefined ? [] : [`The test tried to cause this situation: ${purpose}.`];
 }

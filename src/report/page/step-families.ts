@@ -6,6 +6,7 @@ import {
   type StepResult,
   type StepStatus,
 } from '../../core/findings/sweep-table.ts';
+import { isInFirstStart, kindOfStep, parseStepId } from '../../core/model/step-id.ts';
 import type { OmissionCause } from '../../core/model/sweep.ts';
 
 export interface StepFamily {
@@ -45,10 +46,12 @@ const leftOutFamilies: Readonly<Record<OmissionCause, string>> = {
 function familyOf({ id, row }: CountedStep): string {
   if (isCalm({ id })) return 'no fault';
   // There is a group of crash points for each occasion: the load, a start, an election, and so on.
-  if (row.group !== undefined) return row.group.replace(/^(crash points) of .*/, '$1');
+  const parsed = parseStepId(row.id);
+  const isAtPoint = parsed.form === 'point' && !isInFirstStart(parsed);
+  if (row.group !== undefined) return isAtPoint ? 'crash points' : row.group;
   // One row stands for all the steps that were left out for one reason, whatever their groups.
   if (row.outcome === 'not-tried' && row.target === '')
     return leftOutFamilies[row.cause ?? 'impossible'];
   // The steps of a service have no groups. Their ids begin with the fault: `slow:api:db`.
-  return id.split(':')[0]!;
+  return kindOfStep(id);
 }

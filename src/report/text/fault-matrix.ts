@@ -2,6 +2,7 @@
 import { accountOf, type CountedStep } from '../../core/findings/sweep-account.ts';
 import { isCalm, type StepResult } from '../../core/findings/sweep-table.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { kindOf, parseStepId, scopeWordsOf } from '../../core/model/step-id.ts';
 import { grouped } from '../../core/text/numbers.ts';
 
 /** The columns that every table has, each with the words in the names of its steps. */
@@ -30,10 +31,10 @@ export function faultMatrix(sweep: readonly StepResult[], plan: Pick<Plan, 'role
   if (steps.length < 2) return [];
   const kinds = [
     ...Object.keys(basicKinds),
-    ...furtherKinds.filter((kind) => steps.some(({ row }) => kindOf(row) === kind)),
+    ...furtherKinds.filter((kind) => steps.some(({ row }) => columnOf(row) === kind)),
   ];
   const rows = stepsByRole(steps, plan).map(([role, ofRole]) =>
-    [role].concat(kinds.map((kind) => cellOf(ofRole.filter(({ row }) => kindOf(row) === kind)))),
+    [role].concat(kinds.map((kind) => cellOf(ofRole.filter(({ row }) => columnOf(row) === kind)))),
   );
   return [['steps passed', ...kinds], ...rows];
 }
@@ -46,15 +47,14 @@ export function outageText(sweep: readonly StepResult[]): string | undefined {
   return `the longest was ${seconds} s with no request served, in step ${longest.id}`;
 }
 
-function kindOf({ id, fault, group, isScenario }: StepResult): string {
-  // The id of a step at a crash point begins with what leads to that point.
-  const isAtPoint = group === 'first start' || group?.startsWith('crash points');
-  if (isAtPoint) return /^(fail|hold)-/.test(fault) ? 'disk' : 'power loss';
-  const name = id.split(':', 1)[0]!;
-  if (name.includes('+')) return 'mixed';
+function columnOf(step: StepResult): string {
+  const id = parseStepId(step.id);
+  if (id.form === 'point') return id.way === 'fail' || id.way === 'hold' ? 'disk' : 'power loss';
+  if (id.parts.length > 1) return 'mixed';
+  const name = kindOf(id);
   if (gracefulSteps.has(name)) return 'restart';
   const [kind] = Object.entries(basicKinds).find(([, words]) => words.test(name)) ?? [];
-  return kind ?? (isScenario ? 'mixed' : 'other');
+  return kind ?? (step.isScenario ? 'mixed' : 'other');
 }
 
 /** A fault of a link counts for the role that is called, which its id names last. */
@@ -63,11 +63,14 @@ function stepsByRole(
   plan: Pick<Plan, 'roles'>,
 ): [role: string, steps: CountedStep[]][] {
   const roles = plan.roles?.map(({ name }) => name) ?? ['leader', 'follower'];
-  const roleOf = ({ id }: CountedStep): string | undefined =>
-    id
-      .split(plan.roles ? /[:+/]/ : /[:+-]/)
-      .slice(1)
+  const roleOf = (step: CountedStep): string | undefined => {
+    const id = parseStepId(step.id);
+    // A file may be in a folder that is named after its role, and a target may be `leader-alone`.
+    const words = [...scopeWordsOf(id), ...(id.form === 'point' ? [id.files] : [])];
+    return words
+      .flatMap((word) => word.split(plan.roles ? '/' : '-'))
       .findLast((word) => roles.includes(word));
+  };
   const byRole = Map.groupBy(steps, roleOf);
   const hit = roles.filter((role) => byRole.has(role));
   const shown = hit.slice(0, hit.length > rolesMax ? rolesMax - 1 : rolesMax);

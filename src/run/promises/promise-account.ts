@@ -7,6 +7,7 @@ import type { StepResult } from '../../core/findings/sweep-table.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
 import { commandChecker } from '../../core/model/command-load.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { parsePlainId } from '../../core/model/step-id.ts';
 import { composedGroup } from '../../core/model/sweep.ts';
 import { whyUndecided } from '../../core/promises/checks.ts';
 import type { PlacedViolation } from '../../core/promises/definition.ts';
@@ -78,7 +79,7 @@ function promiseAccount(
 
 function situationsIn(rows: readonly StepResult[]): Pick<PromiseResult, 'situations'> {
   const composed = rows.filter(({ group }) => group === composedGroup);
-  const situations = [...new Set(composed.map(({ id }) => id.split('+', 1)[0]!))];
+  const situations = [...new Set(composed.map(({ id }) => parsePlainId(id).parts[0]!))];
   return situations.length === 0 ? {} : { situations };
 }
 

@@ -1,16 +1,19 @@
 /** The names of the first start's steps, and what each of their crashes leaves in the history. */
-import { type CrashPoint, crashPointName, parseCrashPoint } from '../../core/faults/crash-point.ts';
-import { allKept } from '../../core/faults/crash-state.ts';
+import type { CrashPoint } from '../../core/faults/crash-point.ts';
+import { allKept, onlyLostPrefix } from '../../core/faults/crash-state.ts';
+import { crashPointOf, parseStepId, printStepId } from '../../core/model/step-id.ts';
 
 /** In `sweep.only` and `sweep.skip`, it stands for all these steps. */
 export const firstStart = 'first-start';
-const prefix = `${firstStart}+`;
 
-export const firstStartId = (point: CrashPoint): string => prefix + crashPointName(point);
+export const firstStartId = ({ moment, call, files }: CrashPoint): string =>
+  printStepId({ form: 'point', occasion: firstStart, way: moment, call, files });
 
 /** The inverse of `firstStartId`; undefined for any other string. */
-export const pointOfFirstStart = (id: string): CrashPoint | undefined =>
-  id.startsWith(prefix) ? parseCrashPoint(id.slice(prefix.length)) : undefined;
+export function pointOfFirstStart(name: string): CrashPoint | undefined {
+  const point = crashPointOf(parseStepId(name));
+  return point && firstStartId(point) === name ? point : undefined;
+}
 
 export const namesFirstStart = (word: string): boolean =>
   word === firstStart || pointOfFirstStart(word) !== undefined;
@@ -49,4 +52,4 @@ const plainStates = new Set([allKept, 'data-lost', 'names-lost', 'all-lost', 'ol
  * states while they create their file, and bbolt documents that.
  */
 export const isPlainState = (state: string): boolean =>
-  plainStates.has(state) || state.startsWith('only-lost:');
+  plainStates.has(state) || state.startsWith(onlyLostPrefix);

@@ -1,4 +1,5 @@
 /** Which roles must survive a fault, given the words of `sweep.skip`. */
+import { stepName } from '../../core/model/step-id.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
 import { declaredRolesIn } from '../../core/model/seen-traffic.ts';
 
@@ -22,8 +23,11 @@ export function rolesAllowing(
   roles: readonly RoleNodes[],
 ): RoleNodes[] {
   return (role ? [role] : roles).filter((each) => {
-    const scoped = namesOf(each).map((name) => `${family}:${name}`);
-    const words = [family, ...scoped].flatMap((word) => [word, `${word}:${target}`]);
+    const scopes = [[], ...namesOf(each).map((name) => [name])];
+    const words = scopes.flatMap((scope) => [
+      stepName(family, ...scope),
+      stepName(family, ...scope, target),
+    ]);
     return !words.some((word) => skip.includes(word));
   });
 }

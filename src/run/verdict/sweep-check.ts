@@ -31,7 +31,7 @@ import {
 } from '../../core/history/sweep-spans.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
-import { isUserScenario, sweepScenario } from '../../core/model/scenarios.ts';
+import { isUserScenario, namesUserScenario, sweepScenario } from '../../core/model/scenarios.ts';
 import { breachTypes, sweepName } from '../../core/model/sweep.ts';
 import type { Outline } from '../../judge/outline.ts';
 import type { SweepFacts, VerdictFile } from '../../store/verdict-file.ts';
@@ -303,7 +303,7 @@ function whyNoneTried({ options }: Plan, sweep: readonly StepResult[]): Gap | un
   const untried = faults.find(
     (row) =>
       stepIdsOf(row).some((id) => selected.includes(id)) ||
-      (sweepScenario in options && row.id.startsWith('scenario:')),
+      (sweepScenario in options && namesUserScenario(row.id)),
   );
   return untried && ['vacuous', `step ${untried.id} was not tested: ${untried.why}`];
 }

@@ -1,5 +1,6 @@
 /** The steps of a service, with their families in the order of bugs found per second. */
 import { clientsHost, type NodeId } from '../../core/model/ids.ts';
+import { stepName } from '../../core/model/step-id.ts';
 import type { SweepStep } from '../../core/model/sweep.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import type { Swept } from '../../run/plan/resolved-plan.ts';
@@ -101,7 +102,7 @@ function possibleLinks({ roles }: Topology): UsedLink[] {
 }
 
 const stepAt = (fault: string, role: string): SweepStep => ({
-  id: `${fault}:${role}`,
+  id: stepName(fault, role),
   fault,
   target: role,
 });

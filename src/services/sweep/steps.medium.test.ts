@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { projectFolder } from '../../compose/project/folder.fixture.ts';
 import { resolveWithFile, type TypedFlags } from '../../config/resolve.ts';
 import { settingsFromConfig } from '../../config/settings.ts';
+import { parseStepId, printStepId } from '../../core/model/step-id.ts';
 import type { LeaseUse } from '../../core/seams/activity.ts';
 import type { Unavailable } from '../../core/seams/runtime.ts';
 import { definitionsWith } from '../../run/plan/definitions.ts';
@@ -226,4 +227,14 @@ test("has the user's own faults and scenarios in its first round", async () => {
     'nemeses: { flush: { start() {}, stop() {}, verify() {} } }, scenarios: [{ name: "mine", run() {} }],';
   const { ids } = await planned({ option: ['sweep.depth=first'] }, own);
   expect(ids).toEqual(expect.arrayContaining(['scenario:mine', 'flush']));
+});
+
+test('every name of a step prints as it was parsed', async () => {
+  const { ids } = await planned();
+  expect(ids.map((id) => printStepId(parseStepId(id)))).toEqual(ids);
+  expect(ids.map(parseStepId)).toContainEqual({
+    form: 'plain',
+    parts: ['slow'],
+    scope: ['api', 'db'],
+  });
 });

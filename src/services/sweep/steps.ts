@@ -1,6 +1,7 @@
 /** The steps that only a service has. */
 import { nemeses, type NemesisName } from '../../../nemeses/registry.ts';
 import { isReplicated } from '../../../nemeses/roles.ts';
+import { stepName } from '../../core/model/step-id.ts';
 import { sweepOnly } from '../../core/model/sweep.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
 import { suitsWorkload } from '../../run/plan/families.ts';
@@ -105,7 +106,11 @@ function killsOf(role: RoleNodes, system: SweptSystem): Step[] {
   const targets =
     role.nodes.length > 1 && role.faults ? [usual, 'all', 'majority', 'one'] : [usual];
   return Array.from(new Set(targets), (target) => {
-    const name = { id: `kill:${role.name}:${target}`, fault: `kill ${target}`, target: role.name };
+    const name = {
+      id: stepName('kill', role.name, target),
+      fault: `kill ${target}`,
+      target: role.name,
+    };
     const traits = {
       ...roleTraits('kill', role, target, system),
       ...(target !== usual && { name }),
@@ -191,7 +196,7 @@ export const expiredLeases = defineLinkStep({
     return {
       cause: 'impossible',
       why,
-      flags: `--nemesis sweep --option ${sweepOnly}=lease:${from}:${to}`,
+      flags: `--nemesis sweep --option ${sweepOnly}=${stepName('lease', from, to)}`,
     };
   },
 });

@@ -4,6 +4,7 @@
  */
 import { faultableLinks } from '../../../nemeses/roles.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { kindOfStep } from '../../core/model/step-id.ts';
 import type { Capability } from '../../core/seams/runtime.ts';
 import type { ActiveRun } from '../../run/phases/active-run.ts';
 import { calmBoundsOf } from '../../run/phases/calm-cluster.ts';
@@ -24,7 +25,7 @@ const drainSecondsMax = 3;
 export function mayForwardLinks(plan: Plan, resolved: ResolvedPlan): boolean {
   const { system, sweep, runtime } = resolved;
   const needsSteadyLinks =
-    sweep!.skip?.some((word) => word.split(':')[0] === 'flaky-link') ||
+    sweep!.skip?.some((word) => kindOfStep(word) === 'flaky-link') ||
     Object.keys(calmBoundsOf(plan, system, runtime.isVirtual)).length > 0 ||
     system.stallSecondsMax?.(plan.options) !== undefined;
   return (

@@ -2,6 +2,7 @@
 import { memberChangeFamily } from '../../../nemeses/member-change/nemesis.ts';
 import { nemeses } from '../../../nemeses/registry.ts';
 import { usageError } from '../../core/errors.ts';
+import { kindOfStep } from '../../core/model/step-id.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import { allNemesesOf, type Definitions } from '../../run/plan/definitions.ts';
@@ -52,7 +53,7 @@ function nemesesOfScenarios({ sweep }: Swept, all: readonly Nemesis[]): Nemesis[
     ...(sweep?.stepParts ?? []),
   ];
   const needed = scripts.flatMap(({ kind, name, needs }) => {
-    const own = needs?.faults?.map((word) => word.split(':', 1)[0]!) ?? [];
+    const own = needs?.faults?.map(kindOfStep) ?? [];
     const wrong = own.find((family) => !names.includes(family));
     if (wrong === undefined) return own;
     throw usageError(

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import type { Link } from '../../core/model/ids.ts';
 import { withTraffic } from '../../core/model/seen-traffic.ts';
+import { parseStepId, printStepId } from '../../core/model/step-id.ts';
 import { topologyOf, type PlannedRole } from '../../core/model/topology.ts';
 import { clusterCatalogue } from '../cluster/catalogue.ts';
 import { allSteps } from './plan-steps.ts';
 import { isSkipped } from './skip.ts';
-import { systemOfRoles } from './system.fixture.ts';
+import { etcdSystem, systemOfRoles } from './system.fixture.ts';
 
 const ordinary = { listens: true, hasPeers: true, servesClients: false, faults: true, job: false };
 const serving = { servesClients: true };
@@ -29,6 +30,7 @@ function planned(roles: PlannedRole[], traffic: string, skip: string[] = []) {
   const ids = steps.filter((step) => !isSkipped(step, system)).map((step) => step.name.id);
   const backing = Object.fromEntries(seen.map((each) => [each.name, each.traffic?.backing]));
   return {
+    steps,
     ids,
     backing,
     cuts: ids.filter((id) => id.startsWith('partition') && !id.endsWith(':clients')),
@@ -110,4 +112,18 @@ test('any role loses one node, a majority and all, and any used link gets each f
   const ofLink = ['partition:api:all-from-db', 'slow:api:db', 'lost-reply:api:db', 'outage:db'];
   expect(ids).toEqual(expect.arrayContaining([...losses, ...ofLink]));
   expect(ids.join()).not.toMatch(/api:idle|outage:(api|idle)/);
+});
+
+test('every name of a step prints as it was parsed, and gives its kind and role', () => {
+  const roles = [role('primary', 1, serving), role('fail-read', 2, serving), role('etcd', 3)];
+  const traffic = 'fail-read-1>primary fail-read-2>primary primary>etcd-1 etcd-1>etcd-2';
+  const { steps, ids } = planned(roles, traffic);
+  expect(ids).toContain('kill:primary+fail-read:all');
+  for (const { name, kind, role: hit } of [...steps, ...allSteps(clusterCatalogue, etcdSystem())]) {
+    const id = parseStepId(name.id);
+    expect(printStepId(id)).toBe(name.id);
+    expect(id.form).toBe('plain');
+    if (kind === 'kill' && roles.some((each) => hit!.name.includes(each.name)))
+      expect(id).toMatchObject({ parts: ['kill'], scope: [hit!.name, expect.any(String)] });
+  }
 });

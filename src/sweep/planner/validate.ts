@@ -1,5 +1,6 @@
 /** Rejects a sweep without steps, and words in its options that are not steps. */
 import { usageError } from '../../core/errors.ts';
+import { parsePlainId } from '../../core/model/step-id.ts';
 import { calmStep, sweepOnly } from '../../core/model/sweep.ts';
 import { unknownStep } from '../../core/model/unknown-role.ts';
 import { stepHint, validateSkip } from '../../run/plan/sweep-settings.ts';
@@ -22,8 +23,10 @@ export function validateSteps(catalogue: Catalogue, system: SweptSystem): void {
     ...all.flatMap(wordsFor),
   ];
   // Another seed may plan it.
-  const isComposed = (word: string): boolean =>
-    word.split('+').length === 3 && word.split('+').every((part) => words.includes(part));
+  const isComposed = (word: string): boolean => {
+    const { parts, scope } = parsePlainId(word);
+    return parts.length === 3 && scope.length === 0 && parts.every((part) => words.includes(part));
+  };
   validateSkip(
     skip
       .filter((word) => !Object.hasOwn(unpromised, word) && !isFirstStart(word))

@@ -1,5 +1,6 @@
 /** The steps that run a maintenance task or a custom nemesis. */
 import type { NodeId } from '../../core/model/ids.ts';
+import { stepName } from '../../core/model/step-id.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
 import type { StepControls } from '../controls.ts';
@@ -76,8 +77,8 @@ function stepsOfNemesis(
 
   const variant = (name: keyof typeof columns, fields: Partial<Step>): Step => ({
     ...alone,
-    name: { ...cell, id: `${family}+${name}`, fault: columns[name] },
-    kind: `action+${name}`,
+    name: { ...cell, id: stepName([family, name]), fault: columns[name] },
+    kind: stepName(['action', name]),
     ...fields,
   });
   const steps: Step[] = [

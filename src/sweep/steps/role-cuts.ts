@@ -1,4 +1,5 @@
 /** The steps that cut one role from others that it talks to, while its nodes keep their peers. */
+import { cutFrom, stepName } from '../../core/model/step-id.ts';
 import { namesOf } from '../../run/sweeps/skipped-faults.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { groupedRoles, withTraffic } from '../../core/model/seen-traffic.ts';
@@ -58,11 +59,11 @@ function cutsBetween(roles: readonly RoleNodes[], system: SweptSystem): Step[] {
 function stepOfCut(cut: RoleCut): Step {
   const { role, target, from, leadership } = cut;
   const other = from.length === 1 ? from[0]!.name : undefined;
-  const shape = other === undefined ? 'role-alone' : `${target}-from-${other}`;
+  const shape = other === undefined ? 'role-alone' : cutFrom(target, other);
   const ofOne = leadership === 'named' ? conditionFor('leader-cut') : eachNodeCut;
   return {
     name: {
-      id: `partition:${role.name}:${shape}`,
+      id: stepName('partition', role.name, shape),
       fault: target === 'one' ? 'one node' : 'all nodes',
       target: `${role.name} from ${other ?? 'all roles'}`,
       group,
@@ -73,10 +74,9 @@ function stepOfCut(cut: RoleCut): Step {
     family: group,
     faults: [{ family: 'partition', target: shape, role }],
     aliases: [
-      shape,
-      ...[role, ...from].flatMap(namesOf),
-      ...namesOf(role).map((name) => `${name}:${shape}`),
-    ].map((word) => `partition:${word}`),
+      ...[shape, ...[role, ...from].flatMap(namesOf)].map((word) => stepName('partition', word)),
+      ...namesOf(role).map((name) => stepName('partition', name, shape)),
+    ],
     condition: target === 'one' ? ofOne : undefined,
     run: (controls) => cutRoles(controls, cut),
   };

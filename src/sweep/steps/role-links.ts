@@ -1,6 +1,7 @@
 /** The steps for each link between roles that has carried traffic, and for each dependency. */
 import { nemeses, type NemesisName } from '../../../nemeses/registry.ts';
 import { clientsHost } from '../../core/model/ids.ts';
+import { stepName } from '../../core/model/step-id.ts';
 import { reachOf } from '../../run/external/reach.ts';
 import { isDatabase } from '../../wire/database-addresses.ts';
 import { isServiceCall, isSql } from '../../wire/protocols/registry.ts';
@@ -25,12 +26,12 @@ export const timedStep = (
   fault: TimedFault,
   traits: Partial<StepSpec> = {},
 ): Step => ({
-  name: { id: [name, ...ends].join(':'), fault: name, target: ends.join(' → ') || clientsHost },
+  name: { id: stepName(name, ...ends), fault: name, target: ends.join(' → ') || clientsHost },
   kind: name,
   target: 'all',
   family,
   faults: [{ family: fault.family, target: 'links', role: undefined }],
-  aliases: ends.map((end) => `${fault.family}:${end}`),
+  aliases: ends.map((end) => stepName(fault.family, end)),
   seconds: fault.seconds + afterFaultSeconds,
   ...traits,
   run: (controls) => controls.host.underFault(fault),
@@ -202,8 +203,8 @@ export const outages: StepDefinition = {
           { family: 'partition', value, seconds: outageSeconds, isLong: true },
           {
             obstacle: obstacles.includes(undefined) ? undefined : obstacles[0],
-            aliases: [dependency, ...incoming.map(({ from }) => from)].map(
-              (name) => `partition:${name}`,
+            aliases: [dependency, ...incoming.map(({ from }) => from)].map((name) =>
+              stepName('partition', name),
             ),
           },
         );

@@ -5,7 +5,7 @@ import type { Finding } from '../../../core/findings/verdict.ts';
 import { modeTraitsOf } from '../../../core/model/mode-traits.ts';
 import type { Plan } from '../../../core/model/plan.ts';
 import { traitsOf } from '../../../core/model/runtime-traits.ts';
-import { sweepScenario } from '../../../core/model/scenarios.ts';
+import { namesUserScenario, sweepScenario } from '../../../core/model/scenarios.ts';
 import { sweepOnly } from '../../../core/model/sweep.ts';
 import { namesFirstStart } from '../../../run/sweeps/first-start-marks.ts';
 import type { Definitions } from '../../../run/plan/definitions.ts';
@@ -55,7 +55,7 @@ function selectionOf(
   const steps = stepsToRepeat(finding, marks) ?? [];
   if (steps.length > 1) return { step: steps.join(', '), options: { [sweepOnly]: steps.join() } };
   const { step = '' } = finding;
-  if (!namesFirstStart(step) && !step.startsWith('scenario:')) return undefined;
+  if (!namesFirstStart(step) && !namesUserScenario(step)) return undefined;
   const scenario = options[sweepScenario];
   return { step, options: scenario ? { [sweepScenario]: scenario } : { [sweepOnly]: step } };
 }

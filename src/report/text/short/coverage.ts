@@ -9,6 +9,7 @@ import {
   stepIdsOf,
 } from '../../../core/findings/sweep-account.ts';
 import { notTriedOf, type StepStatus } from '../../../core/findings/sweep-table.ts';
+import { kindOfStep } from '../../../core/model/step-id.ts';
 import { omissionCauses, type TriedCounts } from '../../../core/model/sweep.ts';
 import { grouped } from '../../../core/text/numbers.ts';
 import type { VerdictFile } from '../../../store/verdict-file.ts';
@@ -92,7 +93,7 @@ function skippedRows(verdict: VerdictFile): Row[] {
 /** The first step of each fault comes first, so that a cut list still names them all. */
 function familiesFirst(steps: readonly CountedStep[]): string[] {
   const ids = steps.map(({ id }) => id);
-  const byFault = Map.groupBy(ids, (id) => id.split(':', 1)[0]);
+  const byFault = Map.groupBy(ids, kindOfStep);
   return [...new Set([...byFault.values().map(([first]) => first!), ...ids])];
 }
 

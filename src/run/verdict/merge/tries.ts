@@ -3,7 +3,7 @@ import { counted } from '../../../../checkers/claims/shown.ts';
 import { reasonOf, statusOf } from '../../../core/findings/sweep-account.ts';
 import type { StepResult } from '../../../core/findings/sweep-table.ts';
 import type { Plan } from '../../../core/model/plan.ts';
-import { scenarioStepName, sweepScenario } from '../../../core/model/scenarios.ts';
+import { namesUserScenario, sweepScenario } from '../../../core/model/scenarios.ts';
 import { type SweepTries, type TryCounts, triesOf } from '../../../core/model/sweep-tries.ts';
 import type { JudgedCluster } from '../../../store/clusters.ts';
 import type { VerdictFile } from '../../../store/verdict-file.ts';
@@ -60,7 +60,7 @@ export const sumOfTries = (all: readonly TryCounts[]): TryCounts => ({
 function selectedSteps(plan: Plan, verdicts: readonly VerdictFile[]): readonly string[] {
   if (!(sweepScenario in plan.options)) return namedSteps(plan);
   const ids = verdicts.flatMap(({ sweep = [] }) => sweep).map(({ id }) => id);
-  return [...new Set(ids.filter((id) => id.startsWith(scenarioStepName('').id)))];
+  return [...new Set(ids.filter(namesUserScenario))];
 }
 
 /** A name may stand for several steps, such as `first-start`. The most tested of them counts. */

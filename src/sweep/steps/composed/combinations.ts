@@ -1,12 +1,13 @@
 /** Combines parts, and chooses few combinations among which every pair of parts occurs. */
+import { kindOfStep, stepName } from '../../../core/model/step-id.ts';
 import type { Ending, Fault, Situation, StepPart } from '../../../core/seams/step-parts.ts';
 
 export type Combination = readonly [Situation, Fault, Ending];
 
-export const nameOf = (parts: Combination): string => parts.map(({ name }) => name).join('+');
+export const nameOf = (parts: Combination): string => stepName(parts.map(({ name }) => name));
 
 export const familiesOfPart = ({ needs }: StepPart): string[] =>
-  (needs?.faults ?? []).map((word) => word.split(':', 1)[0]!);
+  (needs?.faults ?? []).map(kindOfStep);
 
 /** Any other nemesis has one fault at a time. */
 const stacking = new Set(['partition', 'kill', 'power-loss', 'pause']);
@@ -30,9 +31,9 @@ export function combinationsOf(parts: readonly StepPart[]): Combination[] {
 }
 
 const pairsIn = ([situation, fault, ending]: Combination): string[] => [
-  `${situation.name}+${fault.name}+`,
-  `${situation.name}++${ending.name}`,
-  `+${fault.name}+${ending.name}`,
+  stepName([situation.name, fault.name, '']),
+  stepName([situation.name, '', ending.name]),
+  stepName(['', fault.name, ending.name]),
 ];
 
 /**

@@ -1,4 +1,5 @@
 /** Derives what a step declares from its parts. */
+import { kindOf, parsePlainId } from '../../../core/model/step-id.ts';
 import { composedGroup } from '../../../core/model/sweep.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import type { StepPart } from '../../../core/seams/step-parts.ts';
@@ -42,8 +43,9 @@ const twoNodesDown = {
 function faultsOf({ needs }: StepPart, victim: string): { family: string; target: string }[] {
   const cut = victim === 'leader' ? 'leader-alone' : 'one';
   return (needs?.faults ?? []).map((word) => {
-    const [family = '', target = family === 'partition' ? cut : victim] = word.split(':');
-    return { family, target };
+    const id = parsePlainId(word);
+    const family = kindOf(id);
+    return { family, target: id.scope[0] ?? (family === 'partition' ? cut : victim) };
   });
 }
 

@@ -3,6 +3,7 @@
  * the situation's faults end meanwhile, and the victim has to catch up under them.
  */
 import { defineFault } from '../../../config/definitions/define-step-part.ts';
+import { stepName } from '../../../core/model/step-id.ts';
 import type { ScenarioContext } from '../../../core/seams/scenario.ts';
 import type { Fault } from '../../../core/seams/step-parts.ts';
 import { linkDegradations, type LinkDegradation } from '../link-faults.ts';
@@ -56,7 +57,7 @@ const ofLinks = (family: LinkDegradation, effect: string): Fault =>
   defineFault({
     name: family,
     description: `The victim's connections ${effect}, and the situation's faults end`,
-    needs: { faults: [`${family}:peers`, `${family}:clients`] },
+    needs: { faults: [stepName(family, 'peers'), stepName(family, 'clients')] },
     async inject(context, { victim }) {
       const aim = { target: 'one', order: [victim] };
       await context.cluster.inject(family, { ...linkDegradations[family], ...aim });

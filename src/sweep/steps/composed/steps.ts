@@ -4,6 +4,7 @@
  */
 import { sweepShard } from '../../../core/model/shard.ts';
 import { listsMembers } from '../../../core/model/plan.ts';
+import { kindOfStep, parsePlainId, stepName } from '../../../core/model/step-id.ts';
 import { composedGroup } from '../../../core/model/sweep.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import { promisesIn } from '../../../core/promises/registry.ts';
@@ -48,7 +49,7 @@ export const composedSteps: StepDefinition = {
   steps: (system) => interleaved(rolesOf(system).map((role) => stepsOf(role, system))),
   named(id, system) {
     if (!namesCombination(id)) return undefined;
-    const name = id.split(':', 1)[0]!;
+    const name = kindOfStep(id);
     return [system, { ...system, used: system.topology.links }]
       .flatMap((each) =>
         rolesOf(each).flatMap((role) =>
@@ -108,7 +109,7 @@ function stepsOf(role: RoleNodes, system: SweptSystem): Step[] {
   });
 }
 
-const namesCombination = (word: string): boolean => word.split(':', 1)[0]!.split('+').length === 3;
+const namesCombination = (word: string): boolean => parsePlainId(word).parts.length === 3;
 
 /** The place of each part among those of its kind, in an order that the seed draws. */
 function placesAmong(parts: readonly StepPart[], random: Random): (part: StepPart) => number {
@@ -141,8 +142,8 @@ function stepOf(parts: Combination, role: RoleNodes, system: SweptSystem): Step 
     .filter(({ parts: [first, second] }) => first === situation && second === fault)
     .flatMap(({ name }) => [
       name,
-      `${name}:${definition.target}`,
-      step.name.id.replace(step.kind, name),
+      stepName(name, definition.target),
+      stepName(name, ...parsePlainId(step.name.id).scope),
     ]);
   const aliases = [...(step.aliases ?? []), 'composed', ...parts.map(({ name }) => name), ...named];
   return { ...step, aliases };

@@ -1,10 +1,12 @@
 /** The steps that damage one node's disk. They run only where a system declares to survive that. */
+import { isFilePattern } from '../../../core/faults/crash-point.ts';
 import {
   fileDamages,
   survivableDamages,
   type FileDamageName,
   type SurvivableDamage,
 } from '../../../core/faults/disk-damage.ts';
+import { parsePlainId, stepName } from '../../../core/model/step-id.ts';
 import { eachFile, largestFile } from '../../../core/model/sweep.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import { sweepSurvives } from '../../../run/plan/sweep-settings.ts';
@@ -94,12 +96,12 @@ function fileSteps(name: FileDamageName): StepDefinition {
       ];
     },
     named(id, system, all) {
-      const [, prefix, pattern] = /^(.+):([\w./*-]+)$/.exec(id) ?? [];
+      const { parts, scope } = parsePlainId(id);
+      const pattern = scope.at(-1) ?? '';
       // `flipped-bit:all` is the step of a pattern.
-      if (pattern === undefined || pattern === 'all') return undefined;
-      const general = all.find(
-        (step) => step.kind === name && step.name.id === `${prefix}:${eachFile}`,
-      );
+      if (!isFilePattern(pattern) || pattern === 'all') return undefined;
+      const generalId = stepName(parts, ...scope.with(-1, eachFile));
+      const general = all.find((step) => step.kind === name && step.name.id === generalId);
       return general && stepOfRole(ofFiles, system, general.role!, pattern);
     },
   };

@@ -1,6 +1,7 @@
 /** A crash image as a sweep knows it, and the names of the steps that it belongs to. */
 import { filePatternOf } from '../../../core/faults/file-pattern.ts';
 import type { Key } from '../../../core/history/entry.ts';
+import { stepName } from '../../../core/model/step-id.ts';
 import { crashImages, type SweepStep } from '../../../core/model/sweep.ts';
 import type { ClusterImage } from '../../../core/seams/crash-images.ts';
 import type { PointOrigin } from '../points/budgets.ts';
@@ -19,7 +20,7 @@ export interface RecordedImage extends ReadableImage {
 
 export function recordingOf(origin: PointOrigin): SweepStep {
   const target = typeof origin === 'string' ? origin : origin.id;
-  return { id: `${crashImages}:${target}`, fault: crashImages, target, group: 'recordings' };
+  return { id: stepName(crashImages, target), fault: crashImages, target, group: 'recordings' };
 }
 
 export function leadOf(origin: PointOrigin): PointLead {

@@ -3,6 +3,7 @@
  * all down, so only their disks can tell them which timestamps they have given.
  */
 import { counted } from '../../../../checkers/claims/shown.ts';
+import { kindOfStep } from '../../../core/model/step-id.ts';
 import { defineStep } from '../../define-step.ts';
 import { exceptNodes } from '../elections/stage.ts';
 import { follows } from './declared.ts';
@@ -23,7 +24,7 @@ export const restartInPast = defineStep({
     { family: 'kill', target: 'all' },
   ],
   whyNot: (_, { resolved }) =>
-    resolved.sweep?.skip?.some((word) => /^clock-(?:ahead|back)/.test(word))
+    resolved.sweep?.skip?.some((word) => ['clock-ahead', 'clock-back'].includes(kindOfStep(word)))
       ? { cause: 'skipped', why: 'it includes a jump of a clock, which is skipped' }
       : undefined,
   appliesTo: (role, run) => follows(role, run, ['hybrid-clock']),

@@ -2,6 +2,7 @@
 import { present } from '../../../core/data/present.ts';
 import type { PlannedRule } from '../../../core/model/event-rules.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
+import { stepName } from '../../../core/model/step-id.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import type { ScenarioContext } from '../../../core/seams/scenario.ts';
 import type { RuleWatch } from '../../../run/events/rule-watch.ts';
@@ -39,7 +40,7 @@ export function ruleStep<Rule extends PlannedRule>(
   return {
     ...script,
     name: {
-      id: [name, ...target].join(':'),
+      id: stepName(name, ...target),
       fault: name,
       target: target.join(' '),
       group: 'rules',
