@@ -20,14 +20,14 @@ function judged(reports: readonly Said[], damaged?: string) {
     },
     flush: () => damaged,
   };
-  return resultOf(nodes, true);
+  return resultOf(nodes);
 }
 
-function resultOf(nodes: Pick<Assertions, 'listen' | 'flush'>, strictChecks: boolean) {
+function resultOf(nodes: Pick<Assertions, 'listen' | 'flush'>) {
   const marks: RecordedEntry[] = [];
   const note = (f: string, value: unknown) =>
     marks.push({ process: 'phase', type: 'info', f, value });
-  const run = { interpreter: { note }, rules: { strictChecks } };
+  const run = { interpreter: { note } };
   recordAssertions(nodes as Assertions, run)![Symbol.dispose]();
   return assertions.check(inputOf(marks), defaultBudget);
 }
@@ -69,7 +69,7 @@ test('a line that cannot be read does not pass', () => {
   expect(judged([], 'n1')).toMatchObject({ verdict: { verdict: 'unknown', reason: 'torn' } });
 });
 
-function resultOfCall(call: () => void, strictChecks = true) {
+function resultOfCall(call: () => void) {
   const slot = simulatorSlot();
   const collector = new AssertionCollector();
   const original = slot.channel;
@@ -84,7 +84,7 @@ function resultOfCall(call: () => void, strictChecks = true) {
   } finally {
     slot.channel = original;
   }
-  return resultOf({ listen: collector.listen, flush: () => undefined }, strictChecks);
+  return resultOf({ listen: collector.listen, flush: () => undefined });
 }
 
 test.each([
@@ -100,9 +100,8 @@ test.each([
   });
 });
 
-test('other truthy conditions hold, and so does a promise in an old run', () => {
+test('other truthy conditions hold', () => {
   const held = { verdict: { verdict: 'valid' } };
   for (const value of ['text', [], [null], {}, 1])
     expect(resultOfCall(() => always(value, 'm'))).toMatchObject(held);
-  expect(resultOfCall(() => always(Promise.resolve(), 'm'), false)).toMatchObject(held);
 });

@@ -114,7 +114,7 @@ describe('partition shapes', () => {
 
 test('the first partition isolates the leader, or at least separates nodes', () => {
   const first = (shapes: readonly string[], leaderFirst: boolean) =>
-    firstCandidates(shapes, (shape) => shape, { leaderFirst, separatesFirst: true });
+    firstCandidates(shapes, (shape) => shape, { leaderFirst });
   expect(first(partitionShapeNames, true)).toEqual(['leader-in-minority', 'leader-alone']);
   expect(first(['bridge', 'halves', 'one-link'], false)).toEqual(['halves']);
   expect(first(['bridge'], true)).toEqual(['bridge']);

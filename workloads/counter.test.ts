@@ -8,11 +8,10 @@ import { nsPerMs } from '../src/core/time.ts';
 import { simulate } from '../src/core/generator/simulate.ts';
 import { counter } from './counter.ts';
 
-const contextOf = (seed: number, rules: number, options = {}): WorkloadContext => ({
+const contextOf = (seed: number, options = {}): WorkloadContext => ({
   random: seededRandom(seed),
   concurrency: 10,
   options,
-  rules,
 });
 
 /**
@@ -40,10 +39,10 @@ function jobQueue(context: WorkloadContext, isBroken: boolean): History {
   }).history;
 }
 
-async function outcomes(rules: number, isBroken: boolean): Promise<string[]> {
+async function outcomes(isBroken: boolean): Promise<string[]> {
   const seeds = Array.from({ length: 10 }, (_, seed) => seed);
   const results = await Promise.all(
-    seeds.map((seed) => judged('counter', jobQueue(contextOf(seed, rules), isBroken))),
+    seeds.map((seed) => judged('counter', jobQueue(contextOf(seed), isBroken))),
   );
   return results.map(({ verdict, findings }) =>
     `${verdict.verdict} ${findings[0]?.type ?? ''}`.trim(),
@@ -52,15 +51,11 @@ async function outcomes(rules: number, isBroken: boolean): Promise<string[]> {
 
 describe('a queue whose adds time out', () => {
   test('is caught in every run if it books one job twice', async () => {
-    expect(new Set(await outcomes(2, true))).toEqual(new Set(['invalid counter-too-high']));
+    expect(new Set(await outcomes(true))).toEqual(new Set(['invalid counter-too-high']));
   });
 
   test('passes without a note if it books none twice', async () => {
-    expect(new Set(await outcomes(2, false))).toEqual(new Set(['valid']));
-  });
-
-  test('hides the duplicate among the small amounts of rules 1, and the result says so', async () => {
-    expect(await outcomes(1, true)).toContain('valid wide-bounds');
+    expect(new Set(await outcomes(false))).toEqual(new Set(['valid']));
   });
 });
 
@@ -70,9 +65,9 @@ const amountsOfFirstCounter = (context: WorkloadContext): unknown[] =>
     .map(({ value }) => value);
 
 test('each counter gets every power of three up to amount-max once', () => {
-  expect(amountsOfFirstCounter(contextOf(1, 2, { 'amount-max': '30' }))).toEqual([1, 3, 9, 27]);
-  expect(amountsOfFirstCounter(contextOf(1, 2, { 'amount-max': '1' }))).toEqual([1]);
-  expect(amountsOfFirstCounter(contextOf(1, 2)).at(-1)).toBe(177_147);
+  expect(amountsOfFirstCounter(contextOf(1, { 'amount-max': '30' }))).toEqual([1, 3, 9, 27]);
+  expect(amountsOfFirstCounter(contextOf(1, { 'amount-max': '1' }))).toEqual([1]);
+  expect(amountsOfFirstCounter(contextOf(1)).at(-1)).toBe(177_147);
 });
 
 test.each(['0', '1.5', 'large', '', '1e20'])('amount-max=%s is refused', (given) => {
@@ -81,24 +76,18 @@ test.each(['0', '1.5', 'large', '', '1e20'])('amount-max=%s is refused', (given)
   );
 });
 
-test('a plan with rules 1 draws the amounts that its recorded run has', () => {
-  expect(amountsOfFirstCounter(contextOf(1, 1))).toEqual([3, 3, 2, 1, 3, 2, 2, 2, 1, 2, 2, 5]);
-});
-
-test('each recovery attempt has a new counter, except under rules 1', () => {
-  const keysOf = (rules: number) =>
-    simulate({
-      generator: counter.recovery(contextOf(1, rules), 3),
-      clientThreads: 1,
-      operationsMax: 4,
-    })
-      .history.entries.filter(({ type }) => type === 'invoke')
-      .map(({ f, key }) => `${f} ${key}`);
-  expect(keysOf(2)).toEqual([
+test('each recovery attempt has a new counter', () => {
+  const keys = simulate({
+    generator: counter.recovery(contextOf(1), 3),
+    clientThreads: 1,
+    operationsMax: 4,
+  })
+    .history.entries.filter(({ type }) => type === 'invoke')
+    .map(({ f, key }) => `${f} ${key}`);
+  expect(keys).toEqual([
     'add recovery-3-0',
     'read recovery-3-0',
     'add recovery-3-1',
     'read recovery-3-1',
   ]);
-  expect(keysOf(1)).toEqual(['add recovery', 'read recovery', 'add recovery', 'read recovery']);
 });

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { simulate } from '../src/core/generator/simulate.ts';
 import { checkedForPurity } from '../src/core/generator/simulation.fixture.ts';
 import type { Entry, Key } from '../src/core/history/entry.ts';
-import { currentRules } from '../src/core/model/rules.ts';
 import { seededRandom } from '../src/core/random.ts';
 import { type Completion, fail, info, ok } from '../src/core/seams/client.ts';
 import type { OperationSpec, ThreadId } from '../src/core/seams/generator.ts';
@@ -17,15 +16,13 @@ interface Scenario {
   /** The number of the operation at which the stuck locks expire. */
   readonly expiresAt?: number;
   readonly holdMs?: number;
-  readonly rules?: number;
 }
 
-const rulesWithoutSpares = 12;
 const concurrency = 4;
 
 /** Eight seconds of the workload against a correct lock service. */
 function historyOf(scenario: Scenario): readonly Entry[] {
-  const { stuck = [], lost = 'acquire', expiresAt, holdMs = 400, rules = currentRules } = scenario;
+  const { stuck = [], lost = 'acquire', expiresAt, holdMs = 400 } = scenario;
   const holders = new Map<Key, ThreadId | 'nobody'>();
   const toLose = new Set(stuck);
   function perform({ f, key = '', thread }: OperationSpec, n: number): Completion {
@@ -41,7 +38,7 @@ function historyOf(scenario: Scenario): readonly Entry[] {
     return ok(null);
   }
   const options = { 'hold-ms': String(holdMs) };
-  const generator = lock.generator({ random: seededRandom(1), concurrency, options, rules });
+  const generator = lock.generator({ random: seededRandom(1), concurrency, options });
   return simulate({
     generator: checkedForPurity(generator),
     clientThreads: concurrency,
@@ -81,11 +78,7 @@ test('clients return to a lock that has expired', () => {
 });
 
 test.each([50, 6000])('clients keep asking for a lock that one holds for %i ms', (holdMs) => {
-  expect(historyOf({ holdMs })).toEqual(historyOf({ holdMs, rules: rulesWithoutSpares }));
-});
-
-test('a plan with older rules has no spares, like its recorded run', () => {
-  const history = historyOf({ stuck: [0, 1], rules: rulesWithoutSpares });
-  expect(locksOf(history, 'acquire', 'fail', 2)).toContain(1);
-  expect(locksOf(history, 'acquire', 'ok')).toEqual(new Set());
+  const history = historyOf({ holdMs });
+  expect(locksOf(history, 'acquire', 'fail', 2).size).toBeGreaterThan(0);
+  expect(history.filter(({ key }) => String(key).includes('spare'))).toEqual([]);
 });

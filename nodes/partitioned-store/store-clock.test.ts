@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { currentRules, rulesOf } from '../../src/core/model/rules.ts';
 import { simulatedNode } from '../../src/simulator/simulated-node.fixture.ts';
 import { timesPerMs } from '../patterns/hybrid-clock/hybrid-clock.ts';
 import { readOptions } from './options.ts';
@@ -7,14 +6,13 @@ import { nodeParts } from './parts.ts';
 import { openStoreClock, type StoreClock } from './store-clock.ts';
 
 /** How far a bounded clock is ahead of the true time, after three kills during its restarts. */
-async function leadMsUnder(rules: number): Promise<number> {
+async function leadMs(): Promise<number> {
   const node = simulatedNode();
   const open = (): Promise<StoreClock> =>
     openStoreClock(node.env(), {
       members: [node.id],
       options: readOptions({ clock: 'bounded' }),
       parts: nodeParts.with([]),
-      rules: rulesOf({ rules }),
     });
   const first = await node.settle(open());
   await node.settle(first.clock.receive(Math.ceil(node.env().wallNow() * timesPerMs)));
@@ -29,9 +27,5 @@ async function leadMsUnder(rules: number): Promise<number> {
 }
 
 test('kills during its restart do not push a bounded clock ahead', async () => {
-  expect(await leadMsUnder(currentRules)).toBeLessThanOrEqual(0);
-});
-
-test('they do if it raises its limit before it waits, as in runs of rules 14', async () => {
-  expect(await leadMsUnder(14)).toBeGreaterThan(500);
+  expect(await leadMs()).toBeLessThanOrEqual(0);
 });

@@ -19,9 +19,8 @@ async function markOf(plan: Plan): Promise<unknown> {
   return history.entries.find(({ f }) => f === 'node-exited')?.value;
 }
 
-test('a crash is recorded with its error line, but not under the rules of older plans', async () => {
+test('a crash is recorded with its error line', async () => {
   const plan = simPlan({ nemesis: [], timeLimit: 3, rate: 5, recoveryBoundSeconds: 3 });
   const exit = { node: 'n2', how: 'exit code 70' };
   expect(await markOf(plan)).toEqual({ ...exit, error: 'RangeError: no entry 7' });
-  expect(await markOf({ ...plan, rules: 1 })).toEqual(exit);
 });

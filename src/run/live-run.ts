@@ -2,8 +2,7 @@
  * The part of a run that needs a cluster: starts it, waits for it to settle (its nodes respond and
  * agree), runs the phases and stops it. The caller stores the history.
  *
- * Real and simulated runs share this code. Keep its `await`s as they are: one more or less can
- * reorder a simulation, and so break the replay of recorded runs.
+ * Real and simulated runs share this code.
  */
 import { present } from '../core/data/present.ts';
 import { type HistoryHeader, isNemesis } from '../core/history/entry.ts';

@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { nodeStatusOf } from '../config/definitions/reported-status.ts';
 import { settledOf } from '../config/definitions/status.ts';
 import type { NodeId } from '../core/model/ids.ts';
-import { currentRules } from '../core/model/rules.ts';
 import { soleRole } from '../core/model/topology.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
 import type { NodeStatus } from '../core/seams/system.ts';
@@ -14,10 +13,10 @@ const n1 = 'n1' as NodeId;
 const isSettled = settledOf({ status: () => ({}) });
 
 /** The node's `status` returns one of `leaders` after another. */
-async function healthOf(leaders: unknown[], rules = currentRules): Promise<NodeHealth> {
+async function healthOf(leaders: unknown[]): Promise<NodeHealth> {
   const { system, launch } = openStage();
   const topology = { roles: [{ name: soleRole, nodes: [n1] }] };
-  const spec = { system, topology, rules, statusTimeoutMs: 1000 } as unknown as ClusterSpec;
+  const spec = { system, topology, statusTimeoutMs: 1000 } as unknown as ClusterSpec;
   const status = async (): Promise<NodeStatus> =>
     nodeStatusOf(n1, { leader: leaders.shift() as string });
   const running = new Map([[n1, await launch(n1)]]);
@@ -38,10 +37,5 @@ describe.each([null, ''])('a status with the leader %j', (empty) => {
     const health = await healthOf([empty]);
     const settled = settledOf({ settled: ([first]) => first!.leader !== empty });
     expect(settled([(await health.status(n1))!], 1)).toBe(false);
-  });
-
-  test('has settled in a replay under rules 19', async () => {
-    const health = await healthOf([empty], 19);
-    expect(isSettled([(await health.status(n1))!], 1)).toBe(true);
   });
 });

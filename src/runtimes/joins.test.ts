@@ -3,13 +3,12 @@ import { clusterSpec } from '../../test/support/cluster-spec.ts';
 import { namedPeers } from '../../test/support/named-peers.ts';
 import { StartError } from '../core/host/start-error.ts';
 import { type NodeId, nodeIds } from '../core/model/ids.ts';
-import { currentRules } from '../core/model/rules.ts';
 import { hostClock, nsPerMs, type TrueTimeNs } from '../core/time.ts';
 import { Joins } from './joins.ts';
 
 const nodes = nodeIds(2);
 const [seed, joiner] = nodes as [NodeId, NodeId];
-const spec = { ...clusterSpec({ system: namedPeers, nodes, runFolder: '.' }), rules: currentRules };
+const spec = clusterSpec({ system: namedPeers, nodes, runFolder: '.' });
 const failure = 'exit code 1';
 
 function forming(): { joins: Joins; passTimeout: () => void } {

@@ -15,7 +15,7 @@ async function terminated(fields: Partial<Role>, graceSeconds?: number, wasKille
   const role = { ...stage.system.roles[soleRole]!, ...fields };
   const clock = virtualClock(time);
   const context = { graceSeconds, clock, kill: () => node.kill(), wasKilled: () => wasKilled };
-  return { node, termination: await terminate(node, role, { ...context, followsImages: true }) };
+  return { node, termination: await terminate(node, role, context) };
 }
 
 test.each([

@@ -1,6 +1,7 @@
 /** Reads and validates the plan and the verdict in a run's folder. */
 import { join } from 'node:path';
 import type { Plan } from '../core/model/plan.ts';
+import { withMissableSteps } from './migrations/early-sweeps.ts';
 import { planSchema } from './plan-schema.ts';
 import { readJson } from './read-json.ts';
 import { withPlainCommands } from './run-commands.ts';
@@ -10,7 +11,7 @@ import { verdictSchema } from './verdict-schema.ts';
 import { withDerivedFields } from './derived-fields.ts';
 
 export const readPlan = (folder: string, name: string = runFiles.plan): Plan =>
-  readJson(join(folder, name), planSchema);
+  withMissableSteps(readJson(join(folder, name), planSchema));
 
 export const readVerdict = (folder: string, name: string = runFiles.verdict): VerdictFile =>
   withPlainCommands(withDerivedFields(readJson(join(folder, name), verdictSchema)), folder);

@@ -1,4 +1,4 @@
-/** Sweeps of an earlier version, and the tests that it wrote from them, on the current engine. */
+/** Sweeps of an earlier version, and the tests that it wrote from them, run as today's do. */
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -7,7 +7,7 @@ import { currentRules } from '../../src/core/model/rules.ts';
 import { readPlan, readVerdict } from '../../src/store/read-run.ts';
 import { type OwnProject, ownProject } from '../support/own-project.ts';
 
-const note = 'this sweep is from an earlier version of dsp: its steps are repeated by name';
+const note = 'this plan is from an earlier version of dsp';
 const latest = 'results/latest';
 
 let project: OwnProject;
@@ -21,11 +21,6 @@ afterEach(() => vi.unstubAllEnvs());
 afterAll(() => project[Symbol.dispose]());
 
 const pathOf = (name: string): string => join(project.folder, name);
-
-const stepsOf = (run: string): string[] =>
-  readVerdict(pathOf(run))
-    .sweep!.filter(({ outcome }) => outcome !== 'not-tried')
-    .map(({ id }) => id);
 
 test.each([
   ['cluster-sim-step', 'not-linearizable'],
@@ -60,7 +55,7 @@ test.each([
     expect(broken.all).toContain(symptom);
     const fixed = await runWith('');
     expect(fixed.exitCode, fixed.all).toBe(0);
-    expect(fixed.all.includes(note)).toBe(name.endsWith('-step'));
+    expect(fixed.all.includes(note)).toBe(!name.endsWith('-scenario'));
   },
 );
 
@@ -85,10 +80,9 @@ describe('dsp replay', () => {
     expect(readVerdict(pathOf(latest)).findings[0]).toMatchObject({ step });
   });
 
-  test.each(['service-valid', 'unreached'])('of %s passes with the same steps', async (name) => {
-    const { exitCode, stdout, stderr } = await project.dsp('replay', `runs/${name}`, '-q');
+  test('of a valid sweep passes', async () => {
+    const { exitCode, stdout, stderr } = await project.dsp('replay', 'runs/service-valid', '-q');
     expect(exitCode, stdout + stderr).toBe(0);
-    expect(stepsOf(latest)).toEqual(stepsOf(`runs/${name}`));
   });
 
   test('of such a replay is exact', async () => {

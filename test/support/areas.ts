@@ -28,7 +28,7 @@ const areas: Readonly<Record<string, readonly string[]>> = {
   ],
   demo: [below('nodes nemeses'), e2e('calm *nemes* datagrams fault-effects main-job new-pattern')],
   campaign: ['src/campaign/**/*.test.ts', e2e('*campaign* *shrink* all-runs coverage queue')],
-  simulator: ['src/simulator/**/*.test.ts', e2e('simulat* rules')],
+  simulator: ['src/simulator/**/*.test.ts', e2e('simulat*')],
   report: ['src/report/**/*.test.ts', e2e('*report* first-screen space-time')],
   services: [
     below('src/config src/services src/compose src/assert'),
@@ -51,13 +51,13 @@ const areas: Readonly<Record<string, readonly string[]>> = {
  */
 const quick = [
   e2e(`actions assertions calm disk-habits docker every-nemesis failed-tests first-screen
-    maelstrom main-job nemeses outside own-database package public-types restart rules lost-reply
+    maelstrom main-job nemeses outside own-database package public-types restart lost-reply
     secrets upgrade usage-errors actions-strict recovery shrink-regression warnings lifecycle
     database-images server-stdin wire statements-report simulated-wire sweep leftovers call-faults
     injected-errors explore explore-command sweep-cluster simulated-files
     explore-test-command scoreboard-pairs election-scenarios sweep-points command-load init-script
     sweep-command sweep-keep-going sweep-savings user-scenarios crash-images composed-steps
-    sandbox released-runs`),
+    sandbox released-runs released-replays`),
   '{src,nodes,workloads,checkers,nemeses,test}/**/*.medium.test.ts',
   'checkers/linearizability/recorded.long.test.ts',
   'src/explain/finding-types.long.test.ts',

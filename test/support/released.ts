@@ -12,9 +12,9 @@ export const releases: readonly string[] = readdirSync(archives)
   .filter((name) => name.endsWith(ending))
   .map((name) => name.slice(0, -ending.length));
 
-/** Unpacks all into `folder`, a folder for each release. */
-export async function unpackReleased(folder: string): Promise<void> {
-  for (const release of releases)
+/** Unpacks them into `folder`, a folder for each release. */
+export async function unpackReleased(folder: string, wanted = releases): Promise<void> {
+  for (const release of wanted)
     await execa('tar', ['-xzf', `${archives}/${release}${ending}`, '-C', folder]);
 }
 

@@ -54,11 +54,14 @@ export async function retest(
   // A cluster that dsp did not start must not get any faults besides those in the plan.
   const mayVary = rounds > 0 && !roles.some(({ external }) => external);
   const shouldSearch = schedule !== undefined && mayVary;
-  const shouldReseed = modeNameOf(plan) === 'sweep' && mayVary;
+  // The seed of an earlier version's plan gives another run today, which may just miss the bug.
+  const hasLostItsRun =
+    modeNameOf(plan) === 'random' && schedule === undefined && plan.originalRules !== undefined;
+  const shouldReseed = (modeNameOf(plan) === 'sweep' || hasLostItsRun) && mayVary;
   // A fault that hit nothing makes the run vacuous, but further runs can still reach a result.
   const mayRetry = (shouldSearch || shouldReseed) && verdict.reason === 'vacuous';
   if (verdict.verdict === 'unknown' && !mayRetry) return resultOf(plan, verdict);
-  // A sweep chooses its own load and has no schedule to vary, so it is repeated with other seeds.
+  // These have no schedule to vary, so they are repeated with other seeds.
   if (shouldReseed) {
     const hasTime = () => performance.now() - startMs < budgetSeconds * 1000;
     let result = resultOf(plan, verdict);

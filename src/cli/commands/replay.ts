@@ -13,7 +13,7 @@ export class Replay extends DspCommand {
   static override description =
     'Under --runtime sim the run repeats byte for byte; if it does not, the first line that differs is printed. ' +
     'Other runtimes repeat the operations and faults at their recorded times, but a failure that depends on timing may not recur: try it several times with --times. ' +
-    'A sweep of an earlier version is repeated by the names of its steps. ' +
+    'The plan of an earlier version runs as this version does, so its run may differ. ' +
     'Exits with the worst status of its runs, as dsp test does.';
   static override examples = [
     'dsp replay',

@@ -89,7 +89,7 @@ export function commonPortsOf(
   });
 }
 
-/** Ignores fixed addresses and the settings of known servers. Recorded plans rely on the result. */
+/** Ignores fixed addresses and the settings of known servers. Configurations rely on the result. */
 export const plainPortsOf: typeof commonPortsOf = (group, services, stage, readyMadePort) =>
   commonPortsOf(group, services, stage, readyMadePort, { readsSettings: false });
 

@@ -9,19 +9,14 @@ const names =
   'api/main.js api/src/a.js api/dist/out.js lib/b.js target/shop-1.jar ops/start.sh .env.prod uploads/a';
 const node = { runtime: 'process', dataFolder: '/disk' } as RoleNode;
 
-function convert(
-  lines: string,
-  services = 'a: { build: . }',
-  a: RoleDefinition = {},
-  isCurrent = true,
-) {
+function convert(lines: string, services = 'a: { build: . }', a: RoleDefinition = {}) {
   const folder = projectFolder({
     ...Object.fromEntries(names.split(' ').map((name) => [name, ''])),
     'api/package.json': '{ "scripts": { "start": "node main.js" } }',
     Dockerfile: `FROM node AS first; WORKDIR /w; CMD node main.js; ${lines}`.replaceAll('; ', '\n'),
     'compose.yaml': `services: { ${services} }`,
   });
-  const converted = rolesFromCompose('compose.yaml', { a }, folder, { followsImages: isCurrent });
+  const converted = rolesFromCompose('compose.yaml', { a }, folder);
   const short = (text = ''): string => text.replaceAll(folder, '.');
   const role = converted.roles['a']!;
   return {
@@ -83,12 +78,11 @@ describe('COPY', () => {
     expect([mounts(), notes]).toEqual(['', expect.stringContaining('COPY to /w/.env')]);
   });
 
-  test("is not followed for the user's command, or in an old run", () => {
+  test("is not followed for the user's command", () => {
     expect(convert('COPY api .', undefined, { command: ['x'] })).toMatchObject({
       cwd: '.',
       shell: undefined,
     });
-    expect(convert('COPY api .', undefined, {}, false).cwd).toBe('.');
   });
 });
 

@@ -158,11 +158,10 @@ describe('ports', () => {
     expect(system.notes!('docker')).toEqual([expect.stringContaining(`suggest ${likely}`)]);
   });
 
-  test('of Sentinels follow their settings, except in an older plan', () => {
+  test('of Sentinels follow their settings', () => {
     const sentinels = twice('s#: { image: a/redis, command: redis-sentinel /s.conf }');
-    const { ports, system } = read([...sentinels, kv('api', 'serve')]);
+    const { ports } = read([...sentinels, kv('api', 'serve')]);
     expect(ports[0]?.client).toBe(26_379);
-    expect(system.compose!.read({ readsMembers: false }).plannedRoles![0]!.listens).toBe(false);
   });
 
   test.each(['./etc/kv.toml:/etc/kv/kv.toml', './etc:/etc/kv'])('are read from %s', (volume) => {

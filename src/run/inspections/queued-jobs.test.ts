@@ -10,7 +10,6 @@ import { Inspector } from './inspector.ts';
 import type { JobQueues } from './job-queues.ts';
 
 const plan = {
-  rules: 9,
   nodes: ['n1'],
   options: {},
   recoveryBoundSeconds: 20,

@@ -3,9 +3,8 @@
  * when it cannot. Without this check, a wrong password or a bug in the client would be reported as
  * a system that does not recover.
  *
- * Current runs check more, in `warm-up.ts`. `tryFirstOperation` serves plans recorded by the first
- * version of dsp, which must replay unchanged (ADR 21), and the diagnosis of a cluster whose nodes
- * never agree. Its operation is recorded like any other, so checkers know what it has changed.
+ * The set-up checks more, in `warm-up.ts`. `tryFirstOperation` serves the diagnosis of a cluster
+ * whose nodes never agree. Its operation is recorded like any other, so checkers know its effect.
  */
 import { type DspError, environmentError, rootCauseOf } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';

@@ -17,7 +17,7 @@ import { recordElections, watchLoopsAtEnd } from '../loops/in-run.ts';
 import type { Mode } from '../modes/mode.ts';
 import { type ActiveRun, openRun } from './active-run.ts';
 import { recordAssertions } from './assertion-marks.ts';
-import { findUnlinkedRoles } from './listening-roles.ts';
+import { listeningRoles } from './listening-roles.ts';
 import { adviceFor, throwIfMisconfigured } from './never-settled.ts';
 import type { RunContext } from './run-context.ts';
 import { beginSetUp } from './set-up.ts';
@@ -47,7 +47,7 @@ export async function runPhases(context: RunContext, mode: Mode): Promise<void> 
   }
 
   // Record the last evidence: ports without links, blocked calls, and the nodes' assertions.
-  const unlinkedRoles = findUnlinkedRoles(run);
+  const unlinkedRoles = listeningRoles(run);
   if (unlinkedRoles !== undefined)
     for (const [role, ports] of await unlinkedRoles)
       interpreter.note(unlinkedRole, { role, ports });

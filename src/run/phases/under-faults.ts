@@ -4,9 +4,6 @@
  *
  * Healing always follows the load, whatever happened in it. An interrupted run ends there: its
  * history is judged for safety, but not for liveness.
- *
- * One `await` more or less can reorder a recorded simulation, so a part that this run does not have
- * is skipped without one.
  */
 import { undeclaredPort } from '../../../checkers/availability/failover.ts';
 import { nsPerSecond } from '../../core/time.ts';

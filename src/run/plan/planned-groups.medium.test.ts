@@ -38,12 +38,6 @@ test('a word that is wrong for either grouping is rejected', async () => {
   await expect(planned({ option: { 'sweep.skip': 'melt:n1' } })).rejects.toThrow('"melt:n1"');
 });
 
-test('a plan of an older version keeps its roles and their ports', async () => {
-  const { plan, definitions } = await planned({ image: { n2: 'kv:2' } });
-  const { roles } = checkPlan({ ...plan, rules: 15 }, definitions).system;
-  expect(roles['n2']!.ports).toEqual({ client: 8002, others: { port9002: 9002 }, peers: [8002] });
-});
-
 test('the roles of a stock client stay as they were paired', async () => {
   const systems = { kv: { compose: 'compose.yaml', stockClient: 'etcd' } };
   await expect(planned({ systems, image: { n2: 'kv:2' } })).rejects.toThrow('n2 is not an image');

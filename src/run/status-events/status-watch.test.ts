@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import type { ReportedStatus } from '../../config/definitions/define-server.ts';
 import { nodeStatusOf } from '../../config/definitions/reported-status.ts';
 import { type NodeId, nodeIds } from '../../core/model/ids.ts';
-import { currentRules, rulesOf } from '../../core/model/rules.ts';
 import type { DigestRequest } from '../../core/seams/node.ts';
 import { clockMs, nsPerMs, sleep } from '../../core/time.ts';
 import { StatusReplies } from '../../runtimes/status-replies.ts';
@@ -34,7 +33,6 @@ function watching(server: Server, isExternal = false) {
     { clock, nodes: { status, onStatusReply: (listener) => replies.listen(listener) } },
     [{ nodes, isExternal, comparesStates: true }],
     { record: (node, event) => void events.push([node, ...Object.values(event)].join(' ').trim()) },
-    rulesOf({ rules: currentRules }),
   );
   watch.start();
   return {

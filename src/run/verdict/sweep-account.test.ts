@@ -74,8 +74,7 @@ describe('a step that the user has', () => {
   ])('named, and that %s', async ([, id, ran, expected]) => {
     const plan = naming(`kill:db,${id}`);
     expect((await judgedUnder(plan, ran)).verdict).toBe(expected);
-    expect((await judgedUnder({ ...plan, rules: 20 }, ran)).verdict).toBe('valid');
-    expect((await judgedUnder({ ...plan, originalRules: 20 }, ran)).verdict).toBe('valid');
+    expect((await judgedUnder({ ...plan, mayMissSteps: true }, ran)).verdict).toBe('valid');
   });
 
   test.for<[string, Step[], string]>([

@@ -2,7 +2,6 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { DspError } from '../../core/errors.ts';
-import { currentRules } from '../../core/model/rules.ts';
 import { scratchFolder } from '../../core/host/scratch-folder.ts';
 import type { RuntimeName } from '../../core/seams/role.ts';
 import { withoutConnections } from '../../wire/shell-variables.ts';
@@ -44,7 +43,7 @@ function check(definition: RolesDefinition, isolated = false, runtime: RuntimeNa
   const system = systemFrom('config', 'shop', definition, undefined, folder);
   const topology = topologyOf({ nodes: 1, roles: system.plannedRoles });
   const lines: string[] = [];
-  const spec = { system, topology, seed: '1', options: {}, rules: currentRules };
+  const spec = { system, topology, seed: '1', options: {} };
   try {
     refuseStrays({ ...spec, warn: (line) => lines.push(`warning: ${line}`) }, runtime, isolated);
   } catch (error) {

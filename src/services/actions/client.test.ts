@@ -5,7 +5,6 @@ import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { classify } from '../../core/model/error-registry.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import { currentRules } from '../../core/model/rules.ts';
 import { fail, isOperationError, ok } from '../../core/seams/client.ts';
 import { actionsClient } from './client.ts';
 import type { ActionContext, ActionsDefinition } from './define-actions.ts';
@@ -43,7 +42,6 @@ afterAll(() => {
 });
 
 interface Given extends Partial<ActionsDefinition> {
-  readonly rules?: number;
   readonly port?: number;
   readonly signal?: AbortSignal;
 }
@@ -60,7 +58,6 @@ async function performed(action: (context: ActionContext) => unknown, given: Giv
       seed: '1',
       thread: 0,
       onPrepare() {},
-      rules: given.rules ?? currentRules,
       options: {},
       node: 'api' as NodeId,
       nodes: { api: { host: '127.0.0.1', port, others: {} } },
@@ -135,7 +132,6 @@ describe('http', () => {
     expect((await performed(act)).notes).toEqual([
       ['server-error', { action: 'act', id: 17, node: 'api', ...response }],
     ]);
-    expect((await performed(act, { rules: 6 })).notes).toEqual([]);
     expect((await performed(({ http }) => http.post('/status/409'))).notes).toEqual([]);
   });
 

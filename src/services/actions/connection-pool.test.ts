@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, test } from 'vitest';
-import { currentRules, rulesOf } from '../../core/model/rules.ts';
 import { realSurroundings } from '../../core/seams/surroundings.ts';
 import { WebSession } from './cookies.ts';
 import { HttpConnections } from './http.ts';
@@ -19,11 +18,9 @@ async function connectionsUsed(header: string, stepMs: number): Promise<number[]
   const connections = new HttpConnections(address, { ...realSurroundings, now: () => nowMs });
   using _ = { [Symbol.dispose]: () => connections.close() };
   const { signal } = new AbortController();
-  const rules = rulesOf({ rules: currentRules });
   const http = connections.http({
     headers: {},
     signal,
-    rules,
     session: new WebSession(),
     onRequest() {},
   });

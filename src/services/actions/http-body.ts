@@ -82,15 +82,11 @@ const keepIntegers = (_: string, value: unknown, { source = '' } = {}): unknown 
  * Returns undefined for an empty body, and a string for one that is not JSON. Many small servers do
  * not declare their JSON, so a body is also parsed if it has no type or starts like JSON.
  */
-export function parseResponseBody(
-  bytes: Buffer,
-  headers: IncomingHttpHeaders,
-  isExact: boolean,
-): unknown {
+export function parseResponseBody(bytes: Buffer, headers: IncomingHttpHeaders): unknown {
   const text = new TextDecoder().decode(bytes);
   if (text === '') return undefined;
   const isJson = /json/i.test(headers['content-type'] ?? 'json') || /^\s*[[{]/.test(text);
-  const reviver = isExact && /\d{16}/.test(text) ? keepIntegers : undefined;
+  const reviver = /\d{16}/.test(text) ? keepIntegers : undefined;
   try {
     return isJson ? JSON.parse(text, reviver) : text;
   } catch {

@@ -4,7 +4,6 @@ import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, expectTypeOf, test } from 'vitest';
 import type { NodeId } from '../../core/model/ids.ts';
-import { currentRules, rulesOf } from '../../core/model/rules.ts';
 import { realSurroundings } from '../../core/seams/surroundings.ts';
 import { defineWorkload } from '../../config/definitions/define-workload.ts';
 import { Cookies, WebSession } from './cookies.ts';
@@ -33,22 +32,21 @@ afterAll(() => void server.close());
 
 const { signal } = new AbortController();
 
-function client(rules = currentRules) {
+function client() {
   const exchanges: HttpExchange[] = [];
   const connections = new HttpConnections({ host: '127.0.0.1', port: port() }, realSurroundings);
   const use = { headers: {}, signal, exchanges, session: new WebSession(), onRequest() {} };
-  return { exchanges, http: connections.http({ ...use, rules: rulesOf({ rules }) }) };
+  return { exchanges, http: connections.http(use) };
 }
 
-test('cookies and headers stay with their client, and old rules have no cookies', async () => {
+test('cookies and headers stay with their client', async () => {
   const { http } = client();
   const other = client().http;
-  const old = client(6).http;
-  for (const each of [http, old]) await each.get('/?set-cookie=a=1; Secure; Domain=shop.example');
+  await http.get('/?set-cookie=a=1; Secure; Domain=shop.example');
   http.headers['X-Team'] = 'red';
   const headers = { host: 'localhost', cookie: 'a=1', 'x-team': 'red' };
   expect(await http.get('/')).toMatchObject({ headers });
-  for (const each of [other, old]) expect(await each.get('/')).not.toHaveProperty('headers.cookie');
+  expect(await other.get('/')).not.toHaveProperty('headers.cookie');
   const own = { headers: { host: 'shop', cookie: 'b=2' } };
   expect(await http.get('/', own)).toMatchObject(own);
 });

@@ -36,8 +36,7 @@ export function actionsWorkloadFrom(
   return {
     ...commonWorkloadFields(path, name, system, definition),
     generator: ({ random, variation }) => actionLoad(definition, random, variation),
-    // `recovery` is required, but never used here: only plans of rules version 1 call it, and those
-    // have no actions. Later plans use `trial`, which performs every action once.
+    // `recovery` is required, but never used here: `trial` performs every action once.
     recovery: () => nothing,
     trial: ({ random }, _unique, _phase, ordinal = 0) => actionTrial(definition, random, ordinal),
     refusalsMayLast: true,

@@ -101,7 +101,6 @@ test.each([
 test('waits for missing effects only if they are new, and briefly in a still system', async () => {
   const clock = new VirtualClock();
   const plan = {
-    rules: 9,
     nodes: ['n1'],
     options: {},
     recoveryBoundSeconds: 20,

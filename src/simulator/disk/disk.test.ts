@@ -167,14 +167,12 @@ describe('after a power failure', () => {
     expect(losses).toContainEqual({ loss: { bytesLost: 6 }, bytesShrunk: 0 });
   });
 
-  test.each([
-    [2, [{ bytesLost: 0 }]],
-    [3, [{ bytesLost: 0 }, { bytesLost: 0, filesLost: ['g'] }]],
-  ])('a run of rules %i records the losses %j of a new empty file', async (rules, expected) => {
+  test('a power loss records a new empty file that it has removed', async () => {
+    const expected = [{ bytesLost: 0 }, { bytesLost: 0, filesLost: ['g'] }];
     const { simulation, id } = simulatedNode();
     const disks = simulatedDisks(
       simulation,
-      { seed: '1', rules },
+      { seed: '1' },
       { whileDead: (_, work) => work(), onDiskFreed() {} },
     );
     const losses = new Set<string>();

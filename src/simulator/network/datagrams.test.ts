@@ -90,17 +90,6 @@ describe('a datagram', () => {
     expect(received.length / 1000).toBeCloseTo(0.8, 1);
   });
 
-  test('is lost where a connection would break, in an older plan', async () => {
-    const { simulation, received, send } = await listening();
-    simulation.network.datagrams.losesAtRandom = false;
-    simulation.network.install(n1, n2, { kind: 'break', afterBytes: 3 });
-    for (const text of ['11', '22', '33']) {
-      send(text);
-      await simulation.run(10);
-    }
-    expect(received).toEqual(['a 11', 'a 33']);
-  });
-
   test('to a group reaches all sockets at the port, and one to the host the last', async () => {
     const { simulation, received, send, bind } = await listening();
     bind('b');

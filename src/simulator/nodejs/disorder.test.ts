@@ -28,10 +28,6 @@ describe('a server without message framing', () => {
     expect(await endOf(exchange(unframed, send), { splitShare })).toBe('n1: exit code 1');
     expect(await endOf(exchange(framed, send), { splitShare })).toBe('n1: exit code 0');
   });
-
-  test('keeps running under the rules of older runs', async () => {
-    expect(await endOf(exchange(unframed, together), { rules: 3 })).toBeUndefined();
-  });
 });
 
 test('concurrent appends end in an order that depends on the seed', async () => {
@@ -40,7 +36,6 @@ test('concurrent appends end in an order that depends on the seed', async () => 
     await Promise.all([...'abcdef'].map((letter) => fs.appendFile('/data/log', letter)));
     console.log(await fs.readFile('/data/log', 'utf8'));`;
   const logOf = async (options: ProgramOptions) => (await runSource(source, options)).log[0];
-  expect(await logOf({ rules: 3 })).toBe('n1: abcdef');
   expect(await logOf({ seed: 1 })).toBe(await logOf({ seed: 1 }));
   expect(await logOf({ seed: 1 })).not.toBe(await logOf({ seed: 2 }));
 });

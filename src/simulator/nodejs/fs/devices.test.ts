@@ -1,4 +1,4 @@
-/** What the differential probes cannot compare: the seed, the node's log and earlier rules. */
+/** What the differential probes cannot compare: the seed and the node's log. */
 import { expect, test } from 'vitest';
 import { type ProgramOptions, runSource } from '../simulated-program.fixture.ts';
 
@@ -14,10 +14,6 @@ test('/dev/urandom repeats with the seed, and differs between nodes and seeds', 
   const first = await drawn({ nodes: 2 });
   expect(await drawn({ nodes: 2 })).toEqual(first);
   expect(new Set([...first, ...(await drawn({ seed: 2 }))]).size).toBe(3);
-});
-
-test('/dev/urandom is empty in replays of rules 9', async () => {
-  expect(await drawn({ rules: 9 })).toEqual(['0'.repeat(16)]);
 });
 
 test("/dev/stdout is the node's log, and /dev/full has no space", async () => {

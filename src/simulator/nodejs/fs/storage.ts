@@ -9,8 +9,8 @@ export interface Storage {
   readonly disk: SimulatedDisk;
   /** Resolves paths in the disk's file tree. */
   readonly paths: PathResolver;
-  /** Devices such as `/dev/null`, by absolute path. Undefined when an older plan is replayed. */
-  readonly devices: ReadonlyMap<string, Device> | undefined;
+  /** Devices such as `/dev/null`, by absolute path. */
+  readonly devices: ReadonlyMap<string, Device>;
   /** The date for new and changed files. */
   readonly nowMs: () => number;
   /** Writes to the program's standard output (1) or error output (2). */

@@ -4,7 +4,7 @@ import { optionsOf } from './arguments.ts';
 import type { PromiseCalls } from './file-handle.ts';
 
 /** Streams and generators, but not strings and buffers. */
-export const isIterable = (data: unknown): data is AsyncIterable<unknown> =>
+const isIterable = (data: unknown): data is AsyncIterable<unknown> =>
   typeof data === 'object' &&
   data !== null &&
   !ArrayBuffer.isView(data) &&

@@ -33,15 +33,6 @@ test.each(Object.entries(programs))('as in Node.js: %s', async (_, files) => {
   expect(await simulated(file)).toEqual(stdout);
 });
 
-test('a top-level await delays later imports under the rules of older runs', async () => {
-  const file = written({
-    'main.mjs': `import './a.mjs'; import './b.mjs'`,
-    'a.mjs': `await 1; log('a')`,
-    'b.mjs': `log('b')`,
-  });
-  expect(await simulated(file, { rules: 9 })).toEqual(['a', 'b']);
-});
-
 test('a file that has changed is compiled again', async () => {
   const file = written({ 'main.cjs': `require('./a')`, 'a.js': 'log(1)' });
   expect(await simulated(file)).toEqual(['1']);
