@@ -1,6 +1,7 @@
 /** What may repeat in a run, and how much repetition makes a loop. */
 import { fields } from '../../src/core/data/fields.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
+import { cleanExit } from '../../src/core/model/node-exit.ts';
 import { eventReached, snapshotInstalled } from '../../src/core/model/system-events.ts';
 import { isCoveredExit } from '../exit-marks.ts';
 
@@ -70,7 +71,7 @@ function idOf(entry: Entry): SeriesId | undefined {
     return { type, name: String(event), subject: String(node) };
   }
   // A periodic worker exits with 0 after each round.
-  if (!isCoveredExit(entry) || how === 'exit code 0') return undefined;
+  if (!isCoveredExit(entry) || how === cleanExit) return undefined;
   return { type: 'restart-loop', name: 'restarts by the policy', subject: String(node) };
 }
 

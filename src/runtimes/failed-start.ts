@@ -2,6 +2,7 @@
 import { type DspError, environmentError, rootCauseOf, rootErrorOf } from '../core/errors.ts';
 import { errorOriginOf } from '../core/host/origin.ts';
 import type { NodeId } from '../core/model/ids.ts';
+import { cleanExit } from '../core/model/node-exit.ts';
 import { usesEnv } from '../core/model/roles.ts';
 import type { System } from '../core/seams/system.ts';
 import { SetUpTimeout, StartError, UnansweredProbe } from '../core/host/start-error.ts';
@@ -27,7 +28,7 @@ export function exitedDuringStartup(
   // Exit code 0 gets the same advice as a listen error: some frameworks pass that error to the
   // program's callback, which mistakes it for success.
   const advice =
-    isAddress || status === 'exit code 0' ? withManualLink(listenHint) : lineHint(start, errorLine);
+    isAddress || status === cleanExit ? withManualLink(listenHint) : lineHint(start, errorLine);
   return failed(start, 'exited', `exited during startup: ${status}${quoted}`, advice);
 }
 

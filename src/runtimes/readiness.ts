@@ -3,6 +3,7 @@
  * migration) has finished.
  */
 import type { NodeId } from '../core/model/ids.ts';
+import { cleanExit } from '../core/model/node-exit.ts';
 import { roleAt, usesEnv } from '../core/model/roles.ts';
 import { roleOf, serviceNodes } from '../core/model/topology.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
@@ -107,7 +108,7 @@ export async function untilFinished(job: Startup, signal: AbortSignal): Promise<
   let exitStatus: string | undefined;
   void started.ended.then((status) => (exitStatus = status));
   for (;;) {
-    if (exitStatus === 'exit code 0') return;
+    if (exitStatus === cleanExit) return;
     if (exitStatus !== undefined) throw jobFailed(job, exitStatus, errorLineIn(job.output()));
     if (deadline.hasPassed()) throw jobTimedOut(job, deadline.limitMs);
     await deadline.pause(signal);

@@ -11,6 +11,7 @@ import type { Env } from '../../nodes/sdk/env.ts';
 import type { NodeProgram, NodeSettings } from '../../nodes/sdk/program.ts';
 import type { AssertionChannel } from '../assert/protocol.ts';
 import { clientsHost, type HostId, type NodeId } from '../core/model/ids.ts';
+import { exitedWith } from '../core/model/node-exit.ts';
 import { seededRandom, type Random } from '../core/random.ts';
 import type { NodeState } from '../core/seams/runtime.ts';
 import { nsPerMs, type MonotonicTimeMs } from '../core/time.ts';
@@ -105,7 +106,7 @@ export class Simulation {
     const host = this.#host(node);
     const process = new NodeProcess(node, this.time, (error) => {
       this.#output.log(node, exitMessage(error));
-      this.#exit(process, `exit code ${exitStatusFor(error)}`);
+      this.#exit(process, exitedWith(exitStatusFor(error)));
     });
     process.endBySignal = (signal) => this.#exit(process, signal);
     process.assertions = this.#options.assertionsOf?.(node);
@@ -129,7 +130,7 @@ export class Simulation {
           ...fields,
         } as Traced),
       log: (line) => this.#output.log(node, line),
-      exit: (status) => this.#exit(process, `exit code ${status}`),
+      exit: (status) => this.#exit(process, exitedWith(status)),
     });
     process.run(() => {
       this.#options

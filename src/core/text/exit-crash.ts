@@ -1,4 +1,5 @@
 /** Relates the exit of a node to the crash that its output reports. */
+import { exitCodeOf } from '../model/node-exit.ts';
 import { type Symptom, symptomOfSignal } from './crash-formats.ts';
 import { type Crash, type CrashReport, crashReportsIn, endsWith } from './crash-reports.ts';
 import { messageTitle } from './log-message.ts';
@@ -49,6 +50,6 @@ function isQuotedIn(
 
 /** A shell or a container reports the signal of its program as an exit code above 128. */
 function symptomOfStatus(how: string): Symptom | undefined {
-  const code = /^exit code (\d+)$/.exec(how)?.[1];
-  return symptomOfSignal(code === undefined ? how : String(Number(code) - 128));
+  const code = exitCodeOf(how);
+  return symptomOfSignal(code === undefined ? how : String(code - 128));
 }

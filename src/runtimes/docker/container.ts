@@ -6,6 +6,7 @@
 import { createWriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
 import { environmentError } from '../../core/errors.ts';
+import { exitedWith } from '../../core/model/node-exit.ts';
 import type { NodeState } from '../../core/seams/runtime.ts';
 import type { ContainerSpec } from './container-spec.ts';
 import { daemonMessage, type Docker, type DockerContainer, isGoneError } from './daemon.ts';
@@ -123,7 +124,7 @@ async function attach(
   const ended = exited.then(
     async ({ StatusCode: status }) => {
       await written;
-      return { status, description: status === sigkilled ? 'SIGKILL' : `exit code ${status}` };
+      return { status, description: status === sigkilled ? 'SIGKILL' : exitedWith(status) };
     },
     () => ({ status: -1, description: 'the Docker daemon is gone' }),
   );
@@ -142,7 +143,7 @@ async function toRunningContainer({
   return {
     // A container that has exited already is reported with the exit code from the inspection.
     container,
-    ended: State.Running ? ended : Promise.resolve({ status, description: `exit code ${status}` }),
+    ended: State.Running ? ended : Promise.resolve({ status, description: exitedWith(status) }),
     hostPort: (port) => Number(NetworkSettings.Ports[`${port}/tcp`]?.[0]?.HostPort ?? 0),
   };
 }

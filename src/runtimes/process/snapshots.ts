@@ -11,6 +11,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { messageOf } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
+import { cleanExit } from '../../core/model/node-exit.ts';
 import { addressAt, roleAt } from '../../core/model/roles.ts';
 import { redactor } from '../../redaction/current.ts';
 import type { ClusterSpec, Links } from '../../core/seams/runtime.ts';
@@ -82,7 +83,7 @@ function keyOf(spec: ClusterSpec, { jobs, databases }: Migration, folder: string
 
 const skippedJob = (node: NodeId): RunningNode => ({
   address: addressAt(node, undefined),
-  ended: Promise.resolve('exit code 0'),
+  ended: Promise.resolve(cleanExit),
   state: async () => 'dead',
   signal: async (name = 'SIGTERM') => name,
   async kill() {},
@@ -142,7 +143,7 @@ function launchAndSave(observed: Observed, folder: string, launch: Launch): Laun
     running.set(node, started);
     if (!jobs.includes(node)) return started;
     const ended = started.ended.then(async (status) => {
-      if (status === 'exit code 0' && unfinished.delete(node) && unfinished.size === 0)
+      if (status === cleanExit && unfinished.delete(node) && unfinished.size === 0)
         await save().catch(giveUp);
       return status;
     });
