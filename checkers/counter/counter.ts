@@ -21,7 +21,7 @@ import {
 } from '../claims/options.ts';
 import { counted, share } from '../claims/shown.ts';
 import { type BoundedRead, type Bounds, boundsOf } from './bounds.ts';
-import { digitsOf, wrongDigit } from './digits.ts';
+import { digitsOf, type WrongDigit, wrongDigit } from './digits.ts';
 import { finalReadsOf } from './final-reads.ts';
 import { readsGoingBack } from './going-back.ts';
 import { hiddenDuplicates } from './hidden-duplicates.ts';
@@ -93,7 +93,7 @@ function judge(operations: readonly Operation[], bounds: Bounds): ClaimJudgement
     findings: reads.flatMap((read) => {
       const exact = isExact(read) ? wrongDigit(read, digits) : undefined;
       const finding = outOfBounds(read);
-      return finding === undefined ? (exact ?? []) : withCulprit(finding, exact);
+      return finding === undefined ? (exact?.finding ?? []) : withCulprit(finding, exact);
     }),
     figures: {
       operations: operations.length,
@@ -119,11 +119,9 @@ function outOfBounds({ operation: read, value, lower, upper }: BoundedRead): Fin
  * only if both checks agree on the direction of the error: for a value outside the bounds, the
  * digits may point the opposite way.
  */
-function withCulprit(finding: Finding, exact: Finding | undefined): Finding {
-  if (exact?.type !== finding.type || exact.entries.length < 2) return finding;
-  // Turns `client 1 read 7, which counts …` into `That sum counts ….`
-  const sentence = `${exact.summary.replace(/^.*?, which/, 'That sum')}.`;
-  return withStory({ ...finding, entries: exact.entries }, sentence);
+function withCulprit(finding: Finding, exact: WrongDigit | undefined): Finding {
+  if (exact?.finding.type !== finding.type || exact.finding.entries.length < 2) return finding;
+  return withStory({ ...finding, entries: exact.finding.entries }, `That sum ${exact.problem}.`);
 }
 
 /**

@@ -45,32 +45,42 @@ function isPowerOfBase(amount: unknown): amount is number {
   return power === amount;
 }
 
+export interface WrongDigit {
+  readonly finding: Finding;
+  /** What is wrong with the value, such as `counts the add of 3 twice`. */
+  readonly problem: string;
+}
+
 /** Returns a violation if no allowed combination of adds gives the read's value. */
 export function wrongDigit(
   { operation: read, value, required }: BoundedRead,
   digits: readonly Digit[],
-): Finding | undefined {
+): WrongDigit | undefined {
   const timesOf = (amount: number): number => Math.floor(value / amount) % amountBase;
-  const finding = (type: string, problem: string, ...adds: readonly Operation[]): Finding =>
-    violation(type, `client ${read.process} read ${value}, which ${problem}`, [read, ...adds]);
+  const wrong = (type: string, problem: string, ...adds: readonly Operation[]): WrongDigit => ({
+    finding: violation(type, `client ${read.process} read ${value}, which ${problem}`, [
+      read,
+      ...adds,
+    ]),
+    problem,
+  });
   for (const { amount, add } of digits) {
     const times = timesOf(amount);
     if (times === 0) continue;
-    if (times > 1) return finding('counter-too-high', `counts the add of ${amount} twice`, add);
+    if (times > 1) return wrong('counter-too-high', `counts the add of ${amount} twice`, add);
     if (add.invokeIndex > read.completeIndex!)
-      return finding('counter-too-high', `counts the add of ${amount} before it was invoked`, add);
+      return wrong('counter-too-high', `counts the add of ${amount} before it was invoked`, add);
     if (add.outcome === 'fail')
-      return finding('counter-too-high', `counts the failed add of ${amount}`, add);
+      return wrong('counter-too-high', `counts the failed add of ${amount}`, add);
   }
   // The read must include the first `required` acknowledged adds.
   const lost = digits.find(({ amount, rank }) => rank < required && timesOf(amount) === 0);
-  if (lost !== undefined)
-    return withStory(
-      finding('counter-too-low', `lacks the acknowledged add of ${lost.amount}`, lost.add),
-      ...carryOf(lost, digits, required, timesOf),
-    );
+  if (lost !== undefined) {
+    const low = wrong('counter-too-low', `lacks the acknowledged add of ${lost.amount}`, lost.add);
+    return { ...low, finding: withStory(low.finding, ...carryOf(lost, digits, required, timesOf)) };
+  }
   const explained = digits.reduce((sum, { amount }) => sum + timesOf(amount) * amount, 0);
-  return explained === value ? undefined : finding('counter-too-high', 'is not a sum of the adds');
+  return explained === value ? undefined : wrong('counter-too-high', 'is not a sum of the adds');
 }
 
 /**

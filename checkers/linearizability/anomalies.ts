@@ -70,7 +70,8 @@ export function anomaliesIn({ effects, events, readOnly, model, size }: Problem)
     const title = titleOf(operation);
     if (title !== undefined) {
       // It is not recorded as returned: its write stays open, as if its outcome were unknown.
-      const witness = title.startsWith('impossible') ? noState : witnesses[operation]!;
+      const isImpossible = title === 'impossible read' || title === 'impossible update';
+      const witness = isImpossible ? noState : witnesses[operation]!;
       anomalies.push({ title, operation, event, witness });
       continue;
     }

@@ -1,4 +1,5 @@
 /** Builds and sanitises the shell commands in a run's verdict, such as the one that replays it. */
+import { isDspCommand } from '../core/text/dsp-command.ts';
 import { isPlainCommand, quoted } from '../core/text/shell-quoting.ts';
 import type { VerdictFile } from './verdict-file.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
@@ -16,8 +17,8 @@ export const recheckCommand = (folder: string): string => `npx dsp check ${quote
  */
 export function withPlainCommands(verdict: VerdictFile, folder: string): VerdictFile {
   const { replay, recheck } = verdict;
-  const isReplay = /^(npx )?dsp (test|explore|replay)( |$)/.test(replay) && isPlainCommand(replay);
-  const isRecheck = /^(npx )?dsp check /.test(recheck) && isPlainCommand(recheck);
+  const isReplay = isDspCommand(replay, 'test', 'explore', 'replay') && isPlainCommand(replay);
+  const isRecheck = isDspCommand(recheck, 'check') && isPlainCommand(recheck);
   return {
     ...verdict,
     replay: isReplay ? replay : replayFolderCommand(folder),
@@ -35,7 +36,7 @@ export function withStepCommands(
   areAllowed = true,
 ): Pick<VerdictFile, 'sweep'> {
   const checked = ({ replay = '', ...step }: StepResult): StepResult =>
-    areAllowed && replay.startsWith('npx dsp test ') && isPlainCommand(replay)
+    areAllowed && isDspCommand(replay, 'test') && isPlainCommand(replay)
       ? { ...step, replay }
       : step;
   return sweep === undefined ? {} : { sweep: sweep.map(checked) };

@@ -9,7 +9,7 @@
  * text]` pairs are drawn in the report.
  */
 import { offsetText } from '../../../src/core/text/duration.ts';
-import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
+import { aboutRestart, clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 import { nsPerMs } from '../../../src/core/time.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
 
@@ -34,10 +34,13 @@ const split = clueFinder({
     const start = only(events, 'started').find(
       (each) => each.node === node && each.timeNs > timeNs && each.timeNs <= toNs,
     );
-    yield clue(
-      `${node} split a range ${where}, ${when} the ${read.f}${start ? `, and restarted ${offsetText(start.timeNs, timeNs)} the split` : ''}`,
-      [split, `split a range at ${at}`],
-      ...(start ? [[start, 'restarted'] as const] : []),
+    yield aboutRestart(
+      clue(
+        `${node} split a range ${where}, ${when} the ${read.f}${start ? `, and restarted ${offsetText(start.timeNs, timeNs)} the split` : ''}`,
+        [split, `split a range at ${at}`],
+        ...(start ? [[start, 'restarted'] as const] : []),
+      ),
+      start !== undefined,
     );
   },
 });
@@ -66,9 +69,11 @@ const formerRange = clueFinder({
       if (split === undefined || event.key < split.at || event.partition >= split.at) continue;
       const start = lastAt(starts, event);
       if (event.timeNs - split.timeNs > splitNsMax && start && start.incarnation > 1)
-        yield clue(
-          `${offsetText(event.timeNs, split.timeNs)} the split at ${split.at}, ${event.node} still served ${event.key} from the old range that begins at "${event.partition}"; it had restarted ${offsetText(start.timeNs, event.timeNs)}`,
-          [event, `served ${event.key} from its old range`],
+        yield aboutRestart(
+          clue(
+            `${offsetText(event.timeNs, split.timeNs)} the split at ${split.at}, ${event.node} still served ${event.key} from the old range that begins at "${event.partition}"; it had restarted ${offsetText(start.timeNs, event.timeNs)}`,
+            [event, `served ${event.key} from its old range`],
+          ),
         );
     }
   },

@@ -3,7 +3,14 @@
  * nodes' traces.
  */
 import { durationText, offsetText } from '../../../src/core/text/duration.ts';
-import { clue, clueFinder, lastAt, nodesOf, only } from '../../../src/core/seams/clue.ts';
+import {
+  aboutRestart,
+  clue,
+  clueFinder,
+  lastAt,
+  nodesOf,
+  only,
+} from '../../../src/core/seams/clue.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
 import { logChanges, TracedLogs } from '../write-ahead-log/traced-logs.ts';
 
@@ -22,10 +29,13 @@ const secondVote = clueFinder({
       if (first.seen && vote.seen) {
         // A node may log a vote, and be killed before it saves or sends it.
         const restart = first.seen.start === vote.seen.start ? '' : ', and restarted in between';
-        yield clue(
-          `${node} logged votes for both ${first.to} and ${to} in generation ${generation}${restart}`,
-          [first, `logged a vote for ${first.to}`],
-          [vote, `logged a vote for ${to}`],
+        yield aboutRestart(
+          clue(
+            `${node} logged votes for both ${first.to} and ${to} in generation ${generation}${restart}`,
+            [first, `logged a vote for ${first.to}`],
+            [vote, `logged a vote for ${to}`],
+          ),
+          first.seen.start !== vote.seen.start,
         );
       } else
         yield clue(

@@ -9,7 +9,7 @@
  * relative to `b`, as in "35 ms before". A clue's `[event, text]` pairs are drawn in the report.
  */
 import { offsetText } from '../../../src/core/text/duration.ts';
-import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
+import { aboutRestart, clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 
 /**
  * Reports that a node of the finding had restarted or installed a snapshot, and which snapshot it
@@ -28,9 +28,12 @@ const restoredState = clueFinder({
       if (restore === undefined || snapshot === undefined) continue;
       const restoration =
         restore.event === 'started' ? 'restarted' : "installed the leader's snapshot";
-      yield clue(
-        `${restore.node} had ${restoration} ${offsetText(restore.timeNs, moment.timeNs)}; the last snapshot that it had reported as on disk then ends at entry ${snapshot.index}`,
-        [restore, restoration],
+      yield aboutRestart(
+        clue(
+          `${restore.node} had ${restoration} ${offsetText(restore.timeNs, moment.timeNs)}; the last snapshot that it had reported as on disk then ends at entry ${snapshot.index}`,
+          [restore, restoration],
+        ),
+        restore.event === 'started',
       );
     }
   },

@@ -3,7 +3,7 @@
  * that explains a finding from the nodes' traces.
  */
 import { offsetText } from '../../../src/core/text/duration.ts';
-import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
+import { aboutRestart, clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 
 /**
  * When one participant committed a transaction and another aborted it: reports whether its id was
@@ -29,10 +29,12 @@ const splitOutcome = clueFinder({
         `${first.node} ended a transaction with this same id ${ends.length} times in the run`,
       );
     else if (start && start.timeNs > first.timeNs)
-      yield clue(`${order}; the coordinator ${coordinator} had restarted in between`, [
-        start,
-        'restarted',
-      ]);
+      yield aboutRestart(
+        clue(`${order}; the coordinator ${coordinator} had restarted in between`, [
+          start,
+          'restarted',
+        ]),
+      );
     else
       yield clue(
         `${order}; a commit needs the votes of both, and the coordinator ${coordinator} did not restart in between`,

@@ -3,7 +3,14 @@
  * explains a finding from the nodes' traces.
  */
 import { offsetText } from '../../../src/core/text/duration.ts';
-import { clue, clueFinder, lastAt, only, type TracedClue } from '../../../src/core/seams/clue.ts';
+import {
+  aboutRestart,
+  clue,
+  clueFinder,
+  lastAt,
+  only,
+  type TracedClue,
+} from '../../../src/core/seams/clue.ts';
 import { logChanges, TracedLogs } from './traced-logs.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
 
@@ -28,12 +35,14 @@ const shortenedLog = clueFinder({
         segments.some(
           (each) => each.node === node && each.first === last + 1 && each.timeNs < timeNs,
         );
-      yield clue(
-        [
-          `${node} restarted with ${log}, though it had reported entries up to ${reportedEnd} as on disk`,
-          ...(beginsAtSegment ? ['the loss begins exactly with a new segment file'] : []),
-        ].join('; '),
-        [event, `restarted without entries ${last + 1} to ${reportedEnd}`],
+      yield aboutRestart(
+        clue(
+          [
+            `${node} restarted with ${log}, though it had reported entries up to ${reportedEnd} as on disk`,
+            ...(beginsAtSegment ? ['the loss begins exactly with a new segment file'] : []),
+          ].join('; '),
+          [event, `restarted without entries ${last + 1} to ${reportedEnd}`],
+        ),
       );
     }
   },
@@ -51,9 +60,11 @@ const emptiedLog = clueFinder({
     const next = events.find(({ node, timeNs }) => node === cut.node && timeNs > cut.timeNs);
     const rejoined =
       next && next.event !== 'log-opened' ? ', and then took part as an ordinary member' : '';
-    yield clue(
-      `${cut.node} restarted, dropped its whole log (entries ${opened.first} to ${opened.last}) before it heard from any leader${rejoined}`,
-      [opened, 'restarted'],
+    yield aboutRestart(
+      clue(
+        `${cut.node} restarted, dropped its whole log (entries ${opened.first} to ${opened.last}) before it heard from any leader${rejoined}`,
+        [opened, 'restarted'],
+      ),
     );
   },
 });

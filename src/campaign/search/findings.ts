@@ -9,6 +9,7 @@ import { signatureOf } from '../../core/findings/finding-title.ts';
 import { stepCommand } from '../../core/findings/sweep-table.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import type { SearchFinding } from '../../core/model/search.ts';
+import { isDspCommand } from '../../core/text/dsp-command.ts';
 import type { RunResult } from '../../run/run.ts';
 import { kindOfFinding, withoutFault } from '../fingerprint.ts';
 import { type FailurePolicy, fails } from '../policy.ts';
@@ -61,7 +62,7 @@ export function violationsIn({ verdict }: RunResult, policy?: FailurePolicy): Vi
 
 /** A command that replays a folder would outlive it. */
 export const flagCommandOf = (command: string | undefined): string | undefined =>
-  command?.startsWith('npx dsp test ') ? command : undefined;
+  isDspCommand(command, 'test') ? command : undefined;
 
 export class FindingGroups {
   readonly all: FindingGroup[] = [];

@@ -117,6 +117,12 @@ export function lossText(effects: readonly unknown[]): string | undefined {
   return `${parts.join(', ')}${missesSyncs ? ' (sync and syncfs do not count on this host: see dsp doctor)' : assumption}`;
 }
 
+/** Whether a power failure has removed files from this disk, or brought some back. */
+export function changesFiles(effect: unknown): boolean {
+  const { filesLost, filesRestored } = fields(effect);
+  return [filesLost, filesRestored].some((files) => Array.isArray(files) && files.length > 0);
+}
+
 /** Why a power loss may have lost less than the node had left unsynced. */
 function syncRemark(losses: readonly Readonly<Record<string, unknown>>[]): string {
   if (losses.some(({ assumesSyncfs }) => assumesSyncfs === true))

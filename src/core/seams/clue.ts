@@ -49,11 +49,18 @@ export interface TracedClue {
   readonly sentence: string;
   /** The events to draw, each with a few words that complete "the node …". */
   readonly moments: readonly (readonly [event: Traced, text: string])[];
+  /** Its sentence says that a node restarted, so the general clue about restarts is left out. */
+  readonly mentionsRestart?: boolean;
 }
 
 export const clue = (sentence: string, ...moments: TracedClue['moments']): TracedClue => ({
   sentence,
   moments,
+});
+
+export const aboutRestart = (found: TracedClue, mentionsRestart = true): TracedClue => ({
+  ...found,
+  mentionsRestart,
 });
 
 /** Infers the type of the events from `reads`. */

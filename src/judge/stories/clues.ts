@@ -56,19 +56,23 @@ export function cluesOf(
 ): Clue[] {
   const { originNs } = input.history.header;
   const subject = subjectOf(finding, occurrence, events, input);
-  const clues = clueFinders.flatMap((finder): Clue[] => {
+  const clues = clueFinders.flatMap((finder) => {
     const found = nearest(foundBy(finder, events, subject), subject, occurrence.nodes);
-    if (found === undefined) return [];
-    const moments = found.moments.map(([{ node, timeNs }, text]) => ({
-      timeNs: timeNs - originNs,
-      node,
-      text,
-    }));
-    return [{ name: finder.name, sentence: `${found.sentence}.`, moments }];
+    return found === undefined ? [] : [{ ...found, name: finder.name }];
   });
-  // The general clue `restart` is dropped if another clue already mentions a restart.
-  const restarts = clues.filter(({ sentence }) => sentence.includes('restarted')).length;
-  return clues.filter(({ name }) => name !== 'restart' || restarts === 1).slice(0, cluesMax);
+  const hasRestart = clues.some(({ mentionsRestart }) => mentionsRestart);
+  return clues
+    .filter(({ name }) => name !== 'restart' || !hasRestart)
+    .slice(0, cluesMax)
+    .map(({ name, sentence, moments }) => ({
+      name,
+      sentence: `${sentence}.`,
+      moments: moments.map(([{ node, timeNs }, text]) => ({
+        timeNs: timeNs - originNs,
+        node,
+        text,
+      })),
+    }));
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 import type { FaultImpact } from '../../../checkers/availability/disturbances.ts';
 import { offsetText } from '../../core/text/duration.ts';
-import { effectsIn, effectText, lossText } from '../../core/faults/fault-effect.ts';
+import { changesFiles, effectsIn, effectText, lossText } from '../../core/faults/fault-effect.ts';
 import type { CheckInput } from '../../core/seams/checker.ts';
 import { faultInWords } from './circumstances.ts';
 import type { CompletedCall, Occurrence } from './occurrence.ts';
@@ -12,6 +12,9 @@ import { isObserved } from '../../core/model/observed.ts';
 
 /** The most faults that a sentence names. */
 const faultsMax = 3;
+
+/** A `denial` says that there was no fault, and is given the noun for what it may deny. */
+export type FaultSentence = string | { readonly denial: (fault: string) => string };
 
 /**
  * Returns one sentence, or none. In `occurrence`, the first call is the operation that observed the
@@ -22,7 +25,7 @@ export function faultStory(
   occurrence: Occurrence,
   faults: readonly FaultImpact[],
   input: CheckInput,
-): string[] {
+): FaultSentence[] {
   if (faults.length === 0) return [];
   const {
     calls: [observer],
@@ -35,7 +38,7 @@ export function faultStory(
   const started = faults.filter((fault) => fault.fromNs < toNs);
   if (started.length === 0)
     return faults.some(({ family }) => family !== 'exit')
-      ? ['It happened before the first fault.']
+      ? [{ denial: (fault) => `It happened before the first ${fault}.` }]
       : [];
   // No client observed it: the evidence is inside the nodes.
   if (observer === undefined) {
@@ -56,9 +59,8 @@ export function faultStory(
   const active = started.filter((fault) => fault.toNs > fromNs);
   if (active.length === 0) {
     const last = started.reduce((a, b) => (b.toNs >= a.toNs ? b : a));
-    return [
-      `No fault was active ${period}; the last one, ${name(last)}, had ended ${offsetText(last.toNs, fromNs)}.`,
-    ];
+    const lastOne = `the last one, ${name(last)}, had ended ${offsetText(last.toNs, fromNs)}`;
+    return [{ denial: (fault) => `No ${fault} was active ${period}; ${lastOne}.` }];
   }
   // The start of each fault is given relative to the end of the earlier operation. That is called
   // by its function, such as `the write`, or `the first` if both have the same one.
@@ -136,7 +138,7 @@ function faultName(
   if (loss !== undefined) {
     // Besides the total, says which files the involved node lost or got back.
     const showsNodeEffect =
-      targets.length > 1 && involved.includes(node) && effect?.includes(' file') === true;
+      targets.length > 1 && involved.includes(node) && changesFiles(effects[node]);
     return `${name} (${loss}${showsNodeEffect ? `; ${node} ${effect}` : ''})`;
   }
   const detail = effect === undefined ? '' : ` (${targets.length > 1 ? `${node}: ` : ''}${effect})`;

@@ -8,6 +8,7 @@ import { clientsHost } from '../../core/model/ids.ts';
 import { grouped } from '../../core/text/numbers.ts';
 import type { BackgroundFaults, InjectedReset } from '../../core/model/simulated-record.ts';
 import { accessOf } from '../../wire/access.ts';
+import type { FaultSentence } from './fault-story.ts';
 
 /** The period of a finding, and the operations that show it. */
 interface Span {
@@ -21,19 +22,19 @@ interface Span {
  * the terminal shows only the last entry about faults.
  */
 export function withInjected(
-  nemesisSentences: readonly string[],
+  nemesisSentences: readonly FaultSentence[],
   span: Span,
   injected: BackgroundFaults | undefined,
 ): readonly string[] {
   const simulatorSentences =
     injected === undefined ? [] : [...resetStory(injected, span), ...delayStory(injected)];
-  if (simulatorSentences.length === 0) return nemesisSentences;
-  // "No fault" would be wrong beside the simulator's faults, so it becomes "no fault of a nemesis".
-  // If that happens, the simulator's faults are the only ones, and come first.
-  const qualified = nemesisSentences.map((sentence) =>
-    sentence.replace(/\b(no|first) fault\b/i, '$1 fault of a nemesis'),
-  );
-  const hadNoNemesisFault = qualified.some((sentence, i) => sentence !== nemesisSentences[i]);
+  const worded = (fault: string): string[] =>
+    nemesisSentences.map((each) => (typeof each === 'string' ? each : each.denial(fault)));
+  if (simulatorSentences.length === 0) return worded('fault');
+  // "No fault" would be wrong beside the simulator's faults. If they are the only ones, they come
+  // first.
+  const qualified = worded('fault of a nemesis');
+  const hadNoNemesisFault = nemesisSentences.some((each) => typeof each !== 'string');
   return [
     (hadNoNemesisFault
       ? [...simulatorSentences, ...qualified]

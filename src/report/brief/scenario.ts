@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { suggestScenario } from '../../causes/suggestion.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import type { Entry } from '../../core/history/entry.ts';
+import { isDspCommand } from '../../core/text/dsp-command.ts';
 import { isPlainCommand } from '../../core/text/shell-quoting.ts';
 import { failureRateText, readReproduction } from '../../store/reproduction.ts';
 import type { BriefScenario } from './model.ts';
@@ -18,7 +19,7 @@ export function measuredScenario(folder: string, finding: Finding): BriefScenari
     if (measured === undefined || measured.failures === 0) return undefined;
     const { source, command } = measured;
     // The folder may be untrusted, and users paste the command into a shell.
-    const isSafe = /^npx dsp (test|replay) /.test(command) && isPlainCommand(command);
+    const isSafe = isDspCommand(command, 'test', 'replay') && isPlainCommand(command);
     return { rate: failureRateText(measured), source, command: isSafe ? command : undefined };
   } catch {
     return undefined;
@@ -58,7 +59,7 @@ const faultFlags =
 const flagWithValue = /(?:'[^']*'|\\'|(?! --)[^'])+/g;
 
 function scenarioCommandOf(replay: string, nemeses: readonly string[]): string | undefined {
-  if (!/^(npx )?dsp test /.test(replay)) return undefined;
+  if (!isDspCommand(replay, 'test')) return undefined;
   const flags = replay.match(flagWithValue) ?? [];
   // A scenario refuses the options of random faults, such as `kill.target`.
   const families = new Set(nemeses.filter((name) => name !== sweepName));

@@ -53,7 +53,7 @@ export function callRows(context: Context, finding: ReportFinding): SceneRow[] {
       transactionSteps(finding, index) ?? operationText(operations, index),
       finding.timestampOriginUs,
     );
-    const isSetRead = isLoss(finding) && fullText.startsWith('read');
+    const isSetRead = isLoss(finding) && operations.text(index, 'functions') === 'read';
     const text = isSetRead ? `read ${lacksElement ? 'without' : 'with'} the element` : fullText;
     const node = operations.text(index, 'nodes');
     const number =

@@ -10,6 +10,7 @@ import { signatureOf } from '../../core/findings/finding-title.ts';
 import { stepCommand } from '../../core/findings/sweep-table.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { binFlagOf } from '../../core/text/bin-flag.ts';
+import { isDspCommand, withSubcommand } from '../../core/text/dsp-command.ts';
 import { needsClause, searchCommandOf, searchFindingFor } from '../wording/search-text.ts';
 import type { JudgedRun } from './judged-run.ts';
 
@@ -47,8 +48,8 @@ export function shrinkCommandOf({
   verdict: { verdict, recheck },
 }: JudgedRun): string | undefined {
   if (commandLoadOf(plan) !== undefined) return undefined;
-  const shrink = recheck.replace(/^(npx )?dsp check /, '$1dsp shrink ');
-  return verdict === 'invalid' && shrink !== recheck ? shrink + binFlagOf(plan) : undefined;
+  const shrink = withSubcommand(recheck, 'shrink');
+  return verdict === 'invalid' && shrink !== undefined ? shrink + binFlagOf(plan) : undefined;
 }
 
 /** Like `findingCommands`, after `dsp shrink` if none of them is known to fail. */
@@ -63,4 +64,4 @@ export function commandsWithShrink(
 
 /** `repeat: COMMAND` or `try again: COMMAND`, where only the command is known, as in a campaign. */
 export const labelledCommand = (command: string): string =>
-  `${/ --runtime sim\b|dsp explore\b/.test(command) ? 'repeat' : 'try again'}: ${command}`;
+  `${isDspCommand(command, 'explore') || / --runtime sim\b/.test(command) ? 'repeat' : 'try again'}: ${command}`;

@@ -12,7 +12,13 @@ const labels: Readonly<Record<EndpointStatus, string>> = {
   tested: 'tested',
 };
 
-export type ShownEndpoint = Readonly<Record<'endpoint' | 'result' | 'why', string>>;
+export interface ShownEndpoint {
+  readonly endpoint: string;
+  readonly status: EndpointStatus;
+  /** The status in words. */
+  readonly result: string;
+  readonly why: string;
+}
 
 export function shownEndpoints({ endpoints }: TrafficCoverage): ShownEndpoint[] {
   const textOf = (text: string): string => shortened(visibleLine(text), 500);
@@ -21,6 +27,7 @@ export function shownEndpoints({ endpoints }: TrafficCoverage): ShownEndpoint[] 
       .filter(({ status }) => status === wanted)
       .map(({ endpoint, status, why = '' }) => ({
         endpoint: textOf(endpoint),
+        status,
         result,
         why: status === 'not-recorded' ? 'only the OpenAPI file has it' : textOf(why),
       })),

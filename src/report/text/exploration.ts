@@ -9,6 +9,7 @@ import { z } from 'zod';
 import { describeCoverage, describeTrials } from '../../core/findings/explore.ts';
 import { type Finding, isWarning } from '../../core/findings/verdict.ts';
 import type { Coverage } from '../../core/model/explore.ts';
+import { isDspCommand } from '../../core/text/dsp-command.ts';
 import type { ExplorationSummary, VerdictFile } from '../../store/verdict-file.ts';
 import { shortened, visibleLine } from '../../core/text/visible-text.ts';
 import { unfinishedCheck } from '../../core/findings/unfinished-check.ts';
@@ -30,11 +31,19 @@ export interface ShownTrial {
   readonly replay: string | undefined;
 }
 
+export type SubjectResult = (typeof resultsWorstFirst)[number];
+
+interface ShownSubject {
+  readonly id: string;
+  readonly tried: string;
+  readonly result: SubjectResult;
+}
+
 export interface ShownExploration {
   /** The coverage as a sentence: `tried 41 of 41 interleavings …`. */
   readonly tried: string | undefined;
   /** The result for each subject, worst first. Without a trial, `tried` gives the reason. */
-  readonly subjects: readonly Readonly<Record<'id' | 'tried' | 'result', string>>[];
+  readonly subjects: readonly ShownSubject[];
   /** Only for recorded traffic. */
   readonly endpoints?: readonly ShownEndpoint[];
   /** Notes on what is inconclusive, untried or ignored. */
@@ -56,7 +65,7 @@ const detailsSchema = z.object({
   // Only a plain `dsp explore` command is kept, because the run's folder may be untrusted and users
   // paste this into a shell.
   replay: line
-    .refine((text) => text.startsWith('npx dsp explore ') && isPlainCommand(text))
+    .refine((text) => isDspCommand(text, 'explore') && isPlainCommand(text))
     .optional()
     .catch(undefined),
 });
@@ -91,7 +100,7 @@ const resultsWorstFirst = [
   'not begun',
   'not tested',
   'passed',
-];
+] as const;
 
 export function shownExploration(verdict: VerdictFile): ShownExploration | undefined {
   if (verdict.exploration === undefined) return undefined;
@@ -113,11 +122,11 @@ export function shownExploration(verdict: VerdictFile): ShownExploration | undef
   // `unknown `.
   const isJudged =
     !resultKeys.has('unknown ') && (findings.length > 0 || check?.verdict.verdict === 'valid');
-  const resultByCount = (tried: number, planned: number): string => {
+  const resultByCount = (tried: number, planned: number): SubjectResult => {
     if (tried >= planned) return isJudged ? 'passed' : 'unknown';
     return tried > 0 ? 'not finished' : 'not begun';
   };
-  const worstResultOf = (subject: string): string | undefined =>
+  const worstResultOf = (subject: string): SubjectResult | undefined =>
     resultsWorstFirst.find((result) => resultKeys.has(`${result} ${subject}`));
   // A pair has not passed if one of its requests could not be tested.
   const isInconclusive = (subject: string): boolean =>
@@ -129,7 +138,7 @@ export function shownExploration(verdict: VerdictFile): ShownExploration | undef
         ),
       );
   const withoutTrial = new Set(untested.map(({ subject }) => subject));
-  const subjects = [
+  const subjects: ShownSubject[] = [
     ...coverage
       .filter(({ subject }) => !withoutTrial.has(subject))
       .map((each) => ({

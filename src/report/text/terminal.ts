@@ -20,6 +20,7 @@ import {
 } from '../../core/findings/verdict.ts';
 import { describeClients, describeCluster } from '../../core/model/cluster-size.ts';
 import { sweepKeepGoing } from '../../core/model/sweep.ts';
+import { withSubcommand } from '../../core/text/dsp-command.ts';
 import { withoutFloods } from '../../core/text/floods.ts';
 import { grouped } from '../../core/text/numbers.ts';
 import { lineBreak } from '../../core/text/quoted-lines.ts';
@@ -92,7 +93,7 @@ export function closingText(
   // The first command to offer: `dsp open` for a violation, and otherwise `dsp check`.
   const first =
     verdict.verdict === 'invalid'
-      ? { open: verdict.recheck.replace(' check ', ' open ') }
+      ? { open: withSubcommand(verdict.recheck, 'open') ?? verdict.recheck }
       : { 're-check': verdict.recheck };
   return [
     ...opening,

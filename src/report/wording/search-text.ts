@@ -2,6 +2,7 @@
 import { clusterStateTexts } from '../../core/findings/finding-cause.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import type { SearchFinding, SearchResult } from '../../core/model/search.ts';
+import { isDspCommand } from '../../core/text/dsp-command.ts';
 import { grouped } from '../../core/text/numbers.ts';
 import { isPlainCommand } from '../../core/text/shell-quoting.ts';
 
@@ -32,7 +33,7 @@ export const needsClause = (finding: SearchFinding): string =>
 
 /** The verdict may come from elsewhere, and users paste the command into a shell. */
 export const searchCommandOf = ({ command }: SearchFinding): string | undefined =>
-  command?.startsWith('npx dsp test ') && isPlainCommand(command) ? command : undefined;
+  isDspCommand(command, 'test') && isPlainCommand(command!) ? command : undefined;
 
 /** The group that a violation of the verdict belongs to. */
 export function searchFindingFor(

@@ -4,6 +4,7 @@ import { relative } from 'node:path';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { jobOf, partCountOf, shardOf, withJob, withoutShard } from '../../core/model/shard.ts';
+import { isDspCommand } from '../../core/text/dsp-command.ts';
 import {
   clusterFolder,
   clusterFolders,
@@ -60,7 +61,7 @@ export function mergeRuns(
   const first = clusters[0]!.plan;
   const isWholeSimulation = traitsOf(whole.runtime).isVirtual && shardOf(whole) === undefined;
   const parts = isWholeSimulation ? (shardOf(first)?.of ?? 1) : partCountOf(whole, first);
-  const flag = parts > 1 && replay.startsWith('npx dsp test ') ? ` --jobs ${parts}` : '';
+  const flag = parts > 1 && isDspCommand(replay, 'test') ? ` --jobs ${parts}` : '';
   const joined = { ...relocated(merged, origins, folder), replay: replay + flag, recheck };
   const verdict = search ? withSearch(joined, search) : joined;
   writeVerdict(folder, verdict);

@@ -49,15 +49,15 @@ export function headlineOf(judged: Judged): string {
   }
   if (verdict.verdict === 'valid') return describeCoverage(judged);
   // Quote the checks that have the same verdict as the run.
-  const reasons = deciding
-    .filter((check) => describeVerdict(check.verdict) === describeVerdict(verdict))
-    .map(({ summary }) => summary);
+  const agreeing = deciding.filter(
+    (check) => describeVerdict(check.verdict) === describeVerdict(verdict),
+  );
+  const reasons = agreeing.map(({ summary }) => summary);
   // The sweep's check quotes the reason of another, and adds the step.
   const isQuoted = (reason: string): boolean =>
-    reasons.some(
-      (other) =>
-        /\bstep \S+ (was not tested|ran)\b/.test(other) &&
-        other.endsWith(`: ${reason.replace(/ \(cluster \d+\)$/, '')}`),
+    agreeing.some(
+      ({ checker, summary }) =>
+        checker === sweepName && summary.endsWith(`: ${reason.replace(/ \(cluster \d+\)$/, '')}`),
     );
   return [...new Set(reasons)]
     .filter((each) => !isQuoted(each))

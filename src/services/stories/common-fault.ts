@@ -28,7 +28,6 @@ import type { PathStory } from './path-story.ts';
 import { faultAsSeenBy } from './reply-owners.ts';
 import {
   endsProcess,
-  familyOf,
   isOn,
   requestKindOf,
   overlaps,
@@ -129,7 +128,8 @@ export function commonFault(
   const endings = isLost ? otherEndings([...metByAction.values()], named) : [];
   const also = endings.map(({ lagNs, strike: faultHit }) => `${whenOf(lagNs)}: ${faultHit.text}.`);
   // With more than two kinds of faults and no proof, the result may be a coincidence.
-  const isInDoubt = best.strike.whose !== 'own' && new Set(faultHits.map(familyOf)).size > 2;
+  const isInDoubt =
+    best.strike.whose !== 'own' && new Set(faultHits.map(({ family }) => family)).size > 2;
   return {
     sentence: [...sentences, ...also, ...(isInDoubt ? [confirmationHint] : [])].join(' '),
     hits: [...named, ...endings].map(({ strike: faultHit }) => faultHit),
@@ -138,9 +138,9 @@ export function commonFault(
 
 /** Adds one process end that the comparison missed, because a backlog may be lost much later. */
 function otherEndings(encounters: readonly Encounter[], named: readonly Encounter[]): Encounter[] {
-  const families = new Set(named.map(({ strike: faultHit }) => familyOf(faultHit)));
+  const families = new Set(named.map(({ strike: faultHit }) => faultHit.family));
   return encounters
-    .filter(({ strike: faultHit }) => endsProcess(faultHit) && !families.has(familyOf(faultHit)))
+    .filter(({ strike: faultHit }) => endsProcess(faultHit) && !families.has(faultHit.family))
     .slice(0, 1);
 }
 
@@ -175,7 +175,7 @@ function reachNs(faultHit: FaultHit, { type }: Finding, { topology }: StoryInput
  */
 const isRunnerUp = (other: Comparison, best: Comparison): boolean =>
   other.strike.connection === undefined &&
-  familyOf(other.strike) !== familyOf(best.strike) &&
+  other.strike.family !== best.strike.family &&
   (best.score - other.score <= runnerUpGapMax ||
     [best, other].every(({ strike: faultHit }) => endsProcess(faultHit)));
 
@@ -273,7 +273,7 @@ function kindsOf(
   // Another instance may have taken the action's work from a queue, so its faults count too.
   return [...(faultHit.touched ?? [])].flatMap((touched) => {
     const hosts = touched.split('→');
-    const kind = `${familyOf(faultHit)} ${hosts.map(roleOf).join(' ')}`;
+    const kind = `${faultHit.family} ${hosts.map(roleOf).join(' ')}`;
     return hosts.every((host) => path.has(host)) ? [`own ${kind}`, kind] : [kind];
   });
 }

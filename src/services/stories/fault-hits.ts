@@ -26,6 +26,8 @@ export interface FaultHit {
   readonly text: string;
   /** `kill of db`, or `lost-reply api-1 → db`. */
   readonly name: string;
+  /** Its nemesis, or `reset` for the simulator's own fault. */
+  readonly family: string;
   /**
    * The affected nodes (`n1`) and links (`n1→n2`). Undefined if they are unknown, and for a fault
    * of one connection.
@@ -54,7 +56,8 @@ export function faultHitsIn({ history, nodes, injected }: StoryInput): FaultHit[
     .filter((fault) => fault.source?.miss === undefined && !isReportedInDetail(fault))
     .map((fault) => {
       const name = nameOf(fault, nodes);
-      return { fromNs: fault.fromNs, toNs: fault.toNs, touched: fault.touched, name, text: name };
+      const { family, fromNs, toNs, touched } = fault;
+      return { family, fromNs, toNs, touched, name, text: name };
     });
   return [...lost, ...resets, ...restarts, ...firings, ...faults].toSorted(
     (a, b) => a.fromNs - b.fromNs,
@@ -69,6 +72,7 @@ function ofLostReply(
   const text = `the reply to ${request} was lost (${name})`;
   return {
     ...instant(atNs - originNs),
+    family: 'lost-reply',
     name,
     text,
     connection: { from, to, request },
@@ -79,6 +83,7 @@ function ofReset(reset: InjectedReset): FaultHit {
   const { atNs, from, to, unanswered: request } = reset;
   return {
     ...instant(atNs),
+    family: 'reset',
     name: `the simulator reset the connection ${from} → ${to}`,
     text: `the simulator reset ${resetText(reset)}`,
     connection: { from, to, ...present({ request }) },
@@ -87,7 +92,13 @@ function ofReset(reset: InjectedReset): FaultHit {
 
 function ofFiring({ name: failpoint, node, atNs }: Firing, originNs: number): FaultHit {
   const name = `failpoint ${failpoint} in ${node}`;
-  return { ...instant(atNs - originNs), name, text: name, touched: new Set([node]) };
+  return {
+    ...instant(atNs - originNs),
+    family: 'failpoint',
+    name,
+    text: name,
+    touched: new Set([node]),
+  };
 }
 
 /** A rolling restart stops one node after the other, so each shutdown has its own time. */
@@ -97,7 +108,14 @@ function ofShutdown(
 ): FaultHit {
   const name = `restart of ${node} (${signal}${endedBy === 'grace-period' ? ', then SIGKILL' : ''})`;
   const fromNs = atNs - originNs;
-  return { fromNs, toNs: fromNs + tookMs * nsPerMs, name, text: name, touched: new Set([node]) };
+  return {
+    family: 'restart',
+    fromNs,
+    toNs: fromNs + tookMs * nsPerMs,
+    name,
+    text: name,
+    touched: new Set([node]),
+  };
 }
 
 const instant = (atNs: number) => ({ fromNs: atNs, toNs: atNs, touched: undefined });
@@ -144,8 +162,8 @@ export const overlaps = (faultHit: FaultHit, fromNs: number, toNs: number): bool
   faultHit.fromNs <= toNs && faultHit.toNs >= fromNs;
 
 /** Whether the fault ends a process, which loses its memory and its unfinished work. */
-export const endsProcess = ({ name }: FaultHit): boolean =>
-  /^(kill|restart|power-loss|vanish) /.test(name);
+export const endsProcess = ({ family }: FaultHit): boolean =>
+  ['kill', 'restart', 'power-loss', 'vanish'].includes(family);
 
 /**
  * Classifies a request by its summary, such as `COMMIT`. Logins, `PREPARE` and `a request` (bytes
@@ -153,6 +171,3 @@ export const endsProcess = ({ name }: FaultHit): boolean =>
  */
 export const requestKindOf = (request: string): Access['kind'] =>
   /^(a request|login|PREPARE)\b/.test(request) ? 'session' : accessOf(undefined, request).kind;
-
-/** The first word of the fault's name, which is usually its nemesis: `kill`. */
-export const familyOf = ({ name }: FaultHit): string => name.split(' ', 1)[0]!;

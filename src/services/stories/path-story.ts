@@ -16,7 +16,6 @@ import { type RecordedAction, type DuplicateRequest, hasStatus, othersInFlight }
 import { faultAsSeenBy } from './reply-owners.ts';
 import {
   endsProcess,
-  familyOf,
   isOn,
   requestKindOf,
   overlaps,
@@ -137,7 +136,7 @@ function firstLaterFaults(later: readonly FaultHit[], outlook: LaterFaults): Fau
   const first = later.find((faultHit) => weightOf(faultHit) > 0);
   const lasting = later.find(({ connection }) => connection === undefined);
   const ends = outlook === 'all' ? later.filter(endsProcess) : [];
-  const endings = Array.from(Map.groupBy(ends, familyOf).values(), ([each]) => each);
+  const endings = Array.from(Map.groupBy(ends, ({ family }) => family).values(), ([each]) => each);
   return [...new Set([first, lasting, ...endings])].filter((faultHit) => faultHit !== undefined);
 }
 

@@ -18,7 +18,13 @@ export interface Round {
   readonly seconds: number;
 }
 
-const signs = {
+/** A goal is a `sometimes` or `reachable` assertion of the commands, identified by its message. */
+export type Sign = ProvingSign | `goal:${string}`;
+type ProvingSign = keyof typeof provingSigns;
+
+const goalPrefix = 'goal:';
+
+const provingSigns = {
   accepted: 'the nodes accepted writes',
   stored: 'the nodes wrote to their disks',
   printed: 'the output matched the pattern of progress',
@@ -28,8 +34,7 @@ const signs = {
 const disk = { idleFactor: 3, usualShareMin: 0.1 };
 
 export class Progress {
-  /** As clauses. */
-  readonly signs: readonly string[];
+  readonly signs: readonly Sign[];
   /** The nodes that refuse some requests even without a fault, as a replica does. */
   readonly usualRefusers: ReadonlySet<NodeId>;
   readonly #idleWritesPerSecond: number;
@@ -52,40 +57,45 @@ export class Progress {
   }
 
   get showsAcceptedWrites(): boolean {
-    return this.signs.includes(signs.accepted);
+    return this.signs.includes('accepted');
   }
 
   get showsPattern(): boolean {
-    return this.signs.includes(signs.printed);
+    return this.signs.includes('printed');
   }
 
-  signsIn({ results, writes, diskWrites, seconds }: Round): Set<string> {
+  signsIn({ results, writes, diskWrites, seconds }: Round): Set<Sign> {
     const idleWrites = disk.idleFactor * this.#idleWritesPerSecond * seconds;
     const goals = results
       .flatMap(({ reports }) => reports)
       .filter(({ kind, condition }) =>
         kind === 'sometimes' ? condition === true : kind === 'reachable' && condition !== undefined,
       );
-    return new Set([
-      ...(writes.hasDurableWrite ? [signs.accepted] : []),
-      ...(diskWrites > Math.max(idleWrites, this.#diskWritesMin) ? [signs.stored] : []),
-      ...(results.some(({ showsProgress }) => showsProgress) ? [signs.printed] : []),
-      ...goals.map(({ message }) => `"${message}" was met`),
-    ]);
+    const signs = new Set<Sign>();
+    if (writes.hasDurableWrite) signs.add('accepted');
+    if (diskWrites > Math.max(idleWrites, this.#diskWritesMin)) signs.add('stored');
+    if (results.some(({ showsProgress }) => showsProgress)) signs.add('printed');
+    for (const { message } of goals) signs.add(`${goalPrefix}${message}`);
+    return signs;
   }
 
   /** What is lacking after this round and the signs `seen` since healing; undefined if nothing. */
-  whatLacks({ writes }: Round, seen: ReadonlySet<string>): string | undefined {
+  whatLacks({ writes }: Round, seen: ReadonlySet<Sign>): string | undefined {
     const refusal = writes.refused
       .entries()
       .find(([kind]) => this.#reliableKinds.has(kind) && !writes.accepted.has(kind));
     if (refusal) return `every ${refusal[0]} was refused: ${shortened(refusal[1], 100)}`;
     const lacking = this.signs.find((sign) => !seen.has(sign));
-    return lacking && `dsp no longer observed that ${lacking}`;
+    return lacking && `dsp no longer observed that ${describeSign(lacking)}`;
   }
 }
 
-export const provesProgress = (sign: string): boolean => Object.values(signs).includes(sign);
+export const provesProgress = (sign: Sign): sign is ProvingSign =>
+  Object.hasOwn(provingSigns, sign);
+
+/** As a clause. */
+export const describeSign = (sign: Sign): string =>
+  provesProgress(sign) ? provingSigns[sign] : `"${sign.slice(goalPrefix.length)}" was met`;
 
 /**
  * A node must accept a verb again only if several nodes did, and none refused it. A sole primary

@@ -11,7 +11,7 @@ import type { Baseline } from './baseline.ts';
 import { Blame } from './blame.ts';
 import { roundSecondsMin } from './calm.ts';
 import type { CommandProblems } from './problems.ts';
-import type { Round } from './progress.ts';
+import { type Round, type Sign } from './progress.ts';
 import { type CommandResult, hasFailedAssertion } from './runner.ts';
 import type { CommandSession } from './session.ts';
 import type { TestCommand } from './template.ts';
@@ -109,7 +109,7 @@ export class Recovery {
     const { controls, load, nodes } = session;
     const attempts = this.#attempts;
     const seconds = controls.stopwatch();
-    let seen = new Set<string>();
+    let seen = new Set<Sign>();
     let recoveredSeconds: number | undefined;
     for (let count = 1; !state.has('crash'); count++) {
       const waitedSeconds = seconds();

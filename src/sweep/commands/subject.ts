@@ -34,6 +34,7 @@ import { runLastCheck } from './checks.ts';
 import { endQuietPeriods, isBriefFault, startBeforeFault, startWithFault } from './load-start.ts';
 import { OwedWrites } from './owed-writes.ts';
 import { CommandProblems } from './problems.ts';
+import { describeSign } from './progress.ts';
 import { type Judging, Recovery } from './recovery.ts';
 import { type CommandHost, CommandSession } from './session.ts';
 import { SingletonRun } from './singleton.ts';
@@ -125,7 +126,7 @@ export class CommandSubject implements Subject, StepHost {
     const { settings, requests } = this.#session.host;
     const nodes = isMeasured ? [] : clientNodes(this.#run.cluster.topology);
     this.#run.interpreter.note(commandsMeasured, {
-      signs: progress.signs,
+      signs: progress.signs.map(describeSign),
       checks: timeline.check ? [timeline.check.name] : [],
       hasAssertions: hasAssertions || settings.assertion !== undefined,
       unusedNodes: nodes.filter((node) => !requests.usedNodes.has(node)),

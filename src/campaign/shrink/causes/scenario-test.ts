@@ -1,6 +1,7 @@
 /** The text of the regression test for a failure of a real cluster. */
 import { scenarioExpression, type ScenarioScript } from '../../../causes/script.ts';
 import { lostWrite, staleReadTitle } from '../../../core/findings/finding-title.ts';
+import { withoutStep } from '../../../core/findings/story-repeats.ts';
 import { redactor } from '../../../redaction/current.ts';
 import { sourceLiteral } from '../../../core/text/literal.ts';
 import { shortened, visibleLine } from '../../../core/text/visible-text.ts';
@@ -48,7 +49,7 @@ function fileOf(test: ScenarioTest, head: readonly string[], body: readonly stri
   const { script, settings, failure, summary, rate, runSeconds } = test;
   const title = sourceLiteral(`${settings.system!}: no ${script?.name ?? failure.finding}`);
   const minutes = Math.ceil((timeoutFactor * runsNeededAt(rate) * runSeconds) / 60);
-  const symptom = visibleLine(redactor().text(summary.replace(/^in step \S+, /, '')));
+  const symptom = visibleLine(redactor().text(withoutStep(summary)));
   return [
     `// Found by dsp: ${shortened(symptom, 160)}`,
     ...rateSentences(rate).map((line) => `// ${line}`),

@@ -4,7 +4,7 @@ import { accountOf, appliesToSystem } from '../../../core/findings/sweep-account
 import type { StepResult, StepStatus } from '../../../core/findings/sweep-table.ts';
 import type { TriedCounts } from '../../../core/model/sweep.ts';
 import type { Report, ReportFault } from '../../model.ts';
-import type { ShownExploration } from '../../text/exploration.ts';
+import { type ShownExploration, type SubjectResult } from '../../text/exploration.ts';
 import { formatCount } from '../format.ts';
 import { blindSpotsOf, familiesOf } from '../step-families.ts';
 
@@ -93,7 +93,7 @@ function sweepCoverage(
   };
 }
 
-const statusOfSubject: Readonly<Record<string, StepStatus>> = {
+const statusOfSubject: Readonly<Partial<Record<SubjectResult, StepStatus>>> = {
   passed: 'passed',
   warning: 'passed',
   violation: 'failed',
@@ -105,8 +105,8 @@ function explorationCoverage(
 ): Coverage {
   const statuses = subjects.map(({ result }) => statusOfSubject[result] ?? 'not-tested');
   // An endpoint that changes nothing has nothing to test.
-  const writing = endpoints.filter(({ result }) => result !== 'no change');
-  const tried = writing.filter(({ result }) => result === 'tested').length;
+  const writing = endpoints.filter(({ status }) => status !== 'no-change');
+  const tried = writing.filter(({ status }) => status === 'tested').length;
   return {
     totals: [
       statusBar('Requests and pairs', statuses),

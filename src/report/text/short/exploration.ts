@@ -2,7 +2,12 @@
 import type { Finding } from '../../../core/findings/verdict.ts';
 import type { VerdictFile } from '../../../store/verdict-file.ts';
 import type { FindingGroup } from '../../wording/explore-groups.ts';
-import { gradeOf, type ShownExploration, shownExploration } from '../exploration.ts';
+import {
+  gradeOf,
+  shownExploration,
+  type ShownExploration,
+  type SubjectResult,
+} from '../exploration.ts';
 import { comparisonLines, reportedGroups } from '../explore-lines.ts';
 import { quantity } from '../terminal.ts';
 import { type Block, ranks } from './fit.ts';
@@ -54,11 +59,15 @@ export function explorationCoverageBlocks(
   ];
 }
 
+const incompleteResults = new Set<SubjectResult>(['not finished', 'not begun', 'not tested']);
+
 function untestedRow({ subjects, endpoints }: ShownExploration): Row | undefined {
   const names = endpoints
-    ? endpoints.filter(({ result }) => result.startsWith('not ')).map(({ endpoint }) => endpoint)
+    ? endpoints
+        .filter(({ status }) => status !== 'tested' && status !== 'no-change')
+        .map(({ endpoint }) => endpoint)
     : subjects
-        .filter(({ result }) => result.startsWith('not '))
+        .filter(({ result }) => incompleteResults.has(result))
         .map(({ id, result, tried }) => `${id} (${result === 'not tested' ? tried : result})`);
   if (names.length === 0) return undefined;
   const count = endpoints

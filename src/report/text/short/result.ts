@@ -11,6 +11,7 @@ import {
   weakerAdvice,
 } from '../../../core/findings/promise-results.ts';
 import { tallyOf } from '../../../core/findings/sweep-account.ts';
+import { parseDspCommand, withSubcommand } from '../../../core/text/dsp-command.ts';
 import { runFiles } from '../../../store/run-folder.ts';
 import type { VerdictFile } from '../../../store/verdict-file.ts';
 import { scenarioText } from '../../wording/step-text.ts';
@@ -168,8 +169,9 @@ function promisesBlock(promises: readonly PromiseResult[], layout: Layout): Bloc
 /** The report's path ends the last line, so that it is easy to find after a long run. */
 function commandBlocks(run: JudgedRun, more: Fields, layout: Layout): Block[] {
   const { folder, verdict } = run;
-  const onFolder = (command: string): string => verdict.recheck.replace(' check ', ` ${command} `);
-  const [program] = verdict.recheck.split(' check ', 1);
+  const onFolder = (command: string): string =>
+    withSubcommand(verdict.recheck, command) ?? verdict.recheck;
+  const program = parseDspCommand(verdict.recheck)?.program ?? 'npx dsp';
   const essential = (row: Row): Block => layout.command(row, ranks.essential);
   const [repeat, ...alternatives] = Object.entries(repeatCommands(run));
   return [
