@@ -1,6 +1,7 @@
 /** Finds the npm packages that a CI job must name, because the project has no package.json. */
-import { isBuiltin } from 'node:module';
+import { createRequire, isBuiltin } from 'node:module';
 import { join } from 'node:path';
+import type * as oxc from 'rolldown/utils';
 import { stockClients } from '../../core/model/stock-clients.ts';
 import { fieldsOfManifest } from './package-json.ts';
 import { readProjectFile } from './project-files.ts';
@@ -10,9 +11,12 @@ import { readProjectFile } from './project-files.ts';
  * `folder`, and those of its stock client.
  */
 export function configuredPackages(code: string, folder: string): string[] {
-  const imported = (
-    code.match(/(?<=\bimport\b[^;'"]*\bfrom\s*['"])(@[\w.-]+\/)?\w[\w.-]*(?=['"/])/g) ?? []
-  )
+  // Loaded here, because few projects need it.
+  const { parseSync } = createRequire(import.meta.url)('rolldown/utils') as typeof oxc;
+  const imported = parseSync('dsp.config.ts', code)
+    .module.staticImports.flatMap(
+      ({ moduleRequest }) => packageName.exec(moduleRequest.value)?.[0] ?? [],
+    )
     .filter((name) => name !== 'dsp-harness' && !isBuiltin(name))
     .map((name) => {
       const manifest = readProjectFile(join(folder, 'node_modules', name, 'package.json'));
@@ -26,3 +30,5 @@ export function configuredPackages(code: string, folder: string): string[] {
     .map(([name, version]) => `${name}@${version}`);
   return [...new Set([...imported, ...ofClient])];
 }
+
+const packageName = /^(@[\w.-]+\/)?\w[\w.-]*(?=\/|$)/;
