@@ -48,20 +48,3 @@ export function endOfCharacters(bytes: Buffer, from: number, to: number): number
   }
   return to;
 }
-
-/** The byte length of the first `count` characters of `text`, decoded from `bytes` at `from`. */
-export function bytesOfStart(text: string, count: number, bytes: Buffer, from: number): number {
-  const start = text.slice(0, count);
-  // Valid text encodes back to the bytes that it came from. A replacement character (U+FFFD) may
-  // stand for one to three malformed bytes, so then a binary search finds the longest run of bytes
-  // that decodes to `count` characters.
-  if (!start.includes('\uFFFD')) return Buffer.byteLength(start);
-  let low = 0;
-  let high = 3 * count;
-  while (low < high) {
-    const middle = Math.ceil((low + high) / 2);
-    if (bytes.toString('utf8', from, from + middle).length <= count) low = middle;
-    else high = middle - 1;
-  }
-  return low;
-}

@@ -3,6 +3,7 @@
  * the judge's process has nothing else to do.
  */
 import { readSync } from 'node:fs';
+import { dataError } from '../../core/errors.ts';
 
 export const newline = 10;
 
@@ -39,15 +40,26 @@ function readWhenReady(descriptor: number, buffer: Buffer): number {
 const neverNotified = new Int32Array(new SharedArrayBuffer(4));
 const retryMs = 5;
 
-/** Drops the byte order mark that some editors write. */
-export function* withoutByteOrderMark(pieces: Pieces): Pieces {
-  const first = firstBytes(pieces, mark.length);
-  const isMarked = first.subarray(0, mark.length).equals(mark);
-  yield isMarked ? first.subarray(mark.length) : first;
-  yield* remaining(pieces);
+/**
+ * The text without its byte order mark. Throws a `data` error unless it is UTF-8: with replacement
+ * characters, `café` and `cafè` in Latin-1 would be equal values. A character that is cut off at
+ * the end is dropped, since a kill can leave one.
+ */
+export function* utf8Pieces(pieces: Pieces, source: string): Pieces {
+  const decoder = new TextDecoder('utf-8', { fatal: true });
+  for (const piece of remaining(pieces)) {
+    let text: string;
+    try {
+      text = decoder.decode(piece, { stream: true });
+    } catch {
+      throw dataError(
+        `${source}: is not text in UTF-8`,
+        'convert another encoding first, as with iconv -f UTF-16 -t UTF-8',
+      );
+    }
+    if (text !== '') yield Buffer.from(text);
+  }
 }
-
-const mark = Buffer.from('\uFEFF');
 
 /** The first bytes as text, and an iterator that still yields everything. */
 export function peek(pieces: Pieces, bytesMin: number): { head: string; all: Pieces } {

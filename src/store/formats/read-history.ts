@@ -15,7 +15,7 @@ import {
 } from './folders.ts';
 import { historyBuilder, type ReadHistory } from './history-builder.ts';
 import type { Independent } from './independent.ts';
-import { peek, type Pieces, piecesOfFile, piecesOfText, withoutByteOrderMark } from './pieces.ts';
+import { peek, type Pieces, piecesOfFile, piecesOfText, utf8Pieces } from './pieces.ts';
 import { type FormatName, formatNames, formats } from './registry.ts';
 import type { Renames } from './rename.ts';
 import { DamagedArchive, unpacked } from './unpack.ts';
@@ -105,7 +105,7 @@ function readPieces(
   }: ReadOptions,
   { bytes, remark }: Origin = { bytes: 0, remark: undefined },
 ): ReadHistory {
-  const { head, all } = peek(withoutByteOrderMark(pieces), detectionBytesMax);
+  const { head, all } = peek(utf8Pieces(pieces, source), detectionBytesMax);
   const room = capacityFor(bytes, bytesPerEntry, roomMax);
   const listRoom = capacityFor(bytes, bytesPerItem, listRoomMax);
   const builder = historyBuilder(source, {

@@ -3,7 +3,7 @@
  * if the text were complete; if that fails at the window's end, the window grows and they retry.
  */
 import { DspError } from '../../core/errors.ts';
-import { bytesOfStart, byteWindow, endOfCharacters } from './byte-window.ts';
+import { byteWindow, endOfCharacters } from './byte-window.ts';
 import { type Scan, scanOf } from './edn-tokens.ts';
 import type { Pieces } from './pieces.ts';
 import type { QuickReader } from './quick/quick-reader.ts';
@@ -26,7 +26,7 @@ export function textWindow(pieces: Pieces, source: string): TextWindow {
   let isLast = false;
   /** Moves the byte window past the characters that were read, and clears `scan.text`. */
   const consumeText = (): void => {
-    window.from += bytesOfStart(scan.text, scan.at, window.bytes, window.from);
+    window.from += Buffer.byteLength(scan.text.slice(0, scan.at));
     scan.text = '';
     scan.at = 0;
     isLast = false;
