@@ -32,7 +32,8 @@ export function startChild(
     execArgv: [...execArgv],
     env: { ...process.env, ...variables },
     serialization: 'advanced',
-    stdio: [stdin, 'ignore', 'pipe', 'ipc'],
+    stdio: [stdin, 'ignore', 'pipe'],
+    ipc: true,
   });
   let stderrTail = '';
   child.stderr!.setEncoding('utf8').on('data', (text: string) => {

@@ -19,7 +19,10 @@ type Result = SyncResult<{ readonly reject: false }>;
 export function startChild(
   file: string,
   args: readonly string[],
-  options: Pick<SpawnOptions, 'cwd' | 'env' | 'stdio' | 'detached' | 'serialization'>,
+  options: Pick<SpawnOptions, 'cwd' | 'env' | 'stdio' | 'detached' | 'serialization'> & {
+    /** Adds a channel for messages after the streams of `stdio`. */
+    readonly ipc?: boolean;
+  },
 ): ChildProcess {
   // execa passes any file descriptor on, although its types allow only the standard ones.
   const subprocess = execa(file, args, {

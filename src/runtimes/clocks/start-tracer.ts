@@ -28,7 +28,8 @@ export async function startTracer(): Promise<TracerProcess> {
     detached: true,
     env: { ...process.env, NODE_OPTIONS: '' },
     serialization: 'advanced',
-    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+    stdio: ['ignore', 'ignore', 'ignore'],
+    ipc: true,
   });
   const tracer = connectChild<TracerApi>(child, {
     failed: environmentError,

@@ -54,7 +54,8 @@ export function startRelay(
 ): RelayProcess {
   const [file, ...args] = [...prefix, process.execPath, ...nodeFlags, program] as const;
   const child = startChild(file, args, {
-    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+    stdio: ['ignore', 'ignore', 'ignore'],
+    ipc: true,
     detached: true,
   });
   const relay = connectChild<RelayApi>(child, {

@@ -47,7 +47,8 @@ export function startDiskProcess(
   const command = [process.execPath, ...heapFlags, main] as const;
   const [file, ...args] = [...networkPrefix, 'unshare', ...namespaces, ...command] as const;
   const child = startChild(file, [...args, folder, seed, model], {
-    stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+    stdio: ['ignore', 'ignore', 'pipe'],
+    ipc: true,
     detached: true,
   });
   const { pid } = child;

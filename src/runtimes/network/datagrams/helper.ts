@@ -25,7 +25,8 @@ export function startHelper<Api>(
   );
   const [file, ...args] = [...prefix, process.execPath, ...nodeFlags, program] as const;
   const child = startChild(file, args, {
-    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+    stdio: ['ignore', 'ignore', 'ignore'],
+    ipc: true,
     detached: true,
   });
   const client = connectChild<Api>(child, {

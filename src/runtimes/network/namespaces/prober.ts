@@ -79,7 +79,8 @@ const program = fileURLToPath(new URL(`./prober-main${extname(import.meta.url)}`
 function startProgram(prefix: readonly string[], onSpawn: (pid: number) => void): ProberApi {
   const [file, ...args] = [...prefix, process.execPath, ...nodeFlags, program] as const;
   const child = startChild(file, args, {
-    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+    stdio: ['ignore', 'ignore', 'ignore'],
+    ipc: true,
     serialization: 'advanced',
     detached: true,
   });

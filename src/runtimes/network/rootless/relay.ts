@@ -26,7 +26,8 @@ export async function startGatewayRelay(
 ): Promise<GatewayRelay> {
   const [file, ...args] = [...prefix, process.execPath, ...nodeFlags, program] as const;
   const child = startChild(file, args, {
-    stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+    stdio: ['ignore', 'ignore', 'pipe'],
+    ipc: true,
     detached: true,
   });
   let stderr = '';

@@ -35,7 +35,8 @@ export async function forwardIpv6Localhost(
     const prefix = inNetworkOf(namespaces.nodes.get(node)!);
     const [file, ...args] = [...prefix, process.execPath, ...nodeFlags, program] as const;
     const child = startChild(file, args, {
-      stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+      stdio: ['ignore', 'ignore', 'ignore'],
+      ipc: true,
       detached: true,
     });
     const name = `IPv6 forwarder of ${node}`;
