@@ -32,8 +32,7 @@ export function startChild(
     execArgv: [...execArgv],
     env: { ...process.env, ...variables },
     serialization: 'advanced',
-    stdio: [stdin, 'ignore', 'pipe'],
-    ipc: true,
+    stdio: [stdin, 'ignore', 'pipe', 'ipc'],
   });
   let stderrTail = '';
   child.stderr!.setEncoding('utf8').on('data', (text: string) => {
