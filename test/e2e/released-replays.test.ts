@@ -41,8 +41,8 @@ test('a resumed campaign says that its plan is an earlier one', async () => {
 /** Runs the generated regression test after an edit of its source. */
 function runRegressionTest(edit: (source: string) => string) {
   const source = readFileSync(pathOf(release, 'shrunk-invalid/regression.test.ts'), 'utf8');
-  project.write('tests/edited.test.ts', edit(source));
-  return execa(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', 'tests/edited'], {
+  project.write('edited.test.ts', edit(source));
+  return execa(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', 'edited'], {
     cwd: project.folder,
     reject: false,
     all: true,
