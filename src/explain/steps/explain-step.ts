@@ -2,6 +2,7 @@
  * Finds the descriptions of a step by its id. No configuration is loaded, so a part of the id that
  * is not a known target is taken for a name from the user's system, such as a role.
  */
+import leven from 'leven';
 import {
   kindOf,
   kindOfStep,
@@ -112,17 +113,17 @@ function narrowed(all: readonly Form[], test: (form: Form) => boolean): readonly
 }
 
 /**
- * Whether the word is the target with an inner letter dropped, doubled or swapped with the next.
- * An edit distance would be too wide: `kill:reader` and `kill:client` may well name roles.
+ * Whether the word is the target with an inner letter dropped or added, or two letters swapped.
+ * Any small distance would be too wide: `kill:reader` and `kill:client` may well name roles.
  */
 function isSlip(word: string, target: string): boolean {
-  if (word === target || target.length < 5) return false;
-  return Array.from({ length: target.length - 2 }, (_, index) => index + 1).some((at) => {
-    const [before, letter, after] = [target.slice(0, at), target[at]!, target.slice(at + 1)];
-    const slips = [after, letter + letter + after, after[0] + letter + after.slice(1)];
-    return slips.some((slip) => before + slip === word);
-  });
+  if (target.length < 5 || word[0] !== target[0]) return false;
+  if (word.length !== target.length)
+    return word.at(-1) === target.at(-1) && leven(word, target) === 1;
+  return lettersOf(word) === lettersOf(target) && leven(word, target) === 2;
 }
+
+const lettersOf = (word: string): string => word.split('').toSorted().join('');
 
 function explanationOf(name: string, form: Form): Explanation {
   const id = parsePlainId(name);
