@@ -7,6 +7,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { campaignEntry } from '../../src/campaign/overview/entries.ts';
+import { choicesOf } from '../../src/campaign/search/choice.ts';
+import { pairsIn } from '../../src/campaign/search/coverage.ts';
 import { readNights } from '../../src/campaign/search/nights.ts';
 import type { Report } from '../../src/report/model.ts';
 import { judgeRun } from '../../src/run/verdict/judge.ts';
@@ -103,6 +105,10 @@ test('the overview lists every run with its verdict', async () => {
 
 test("a search's file of nights is read", () => {
   const path = join(folder, '293492a9e/search-invalid/nights-replicated-log.json');
-  const { nights, note } = readNights(path, 'replicated-log');
-  expect({ nights, note }).toEqual({ nights: 1, note: undefined });
+  const [pair] = pairsIn([...choicesOf('clients', [1]), ...choicesOf('fault', ['kill'])]);
+  expect(readNights(path, 'replicated-log')).toEqual({
+    nights: 2,
+    steps: ['pause:all'],
+    pairs: new Map([[pair, 1]]),
+  });
 });
