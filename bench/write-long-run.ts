@@ -45,7 +45,7 @@ export function writeLongRun(folder: string, plan: Plan, operations: number): vo
     recoveredThreads: clients,
     threads: clients,
   });
-  phase('final-reads', { recoveredThreads: clients, threads: clients });
+  phase('final-reads', {});
   phase('done', { interrupted: false });
 }
 

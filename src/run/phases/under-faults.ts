@@ -66,7 +66,7 @@ async function afterHealing(run: ActiveRun, load: Load): Promise<void> {
     return;
   }
 
-  await runFinalReads(run, recovery.hadRecoverPhase);
+  await runFinalReads(run);
   await actions?.inspector.afterHealing();
   await recordHeldResources(run);
   await noteIdleTraffic(run.calm, cluster, interpreter, plan.recoveryBoundSeconds, signal);
