@@ -56,14 +56,14 @@ test('a name has the first paragraph of its own comment, under the name that use
     '/**\n * Two\n * lines.\n *\n * More.\n */',
     'export function inner(): void;',
     'export function inner() {}',
-    '/** Old. @deprecated Use `outer`. */',
-    'export type Old = 1;',
+    '/** Tagged. @see outer */',
+    'export type Tagged = 1;',
   ].join('\n');
-  const index = `export { bare, inner as outer, type Old } from './a.ts';`;
+  const index = `export { bare, inner as outer, type Tagged } from './a.ts';`;
   expect(exportsIn({ 'index.ts': index, 'a.ts': source })).toMatchObject([
-    { name: 'bare', keyword: 'const', summary: '', deprecated: undefined },
+    { name: 'bare', keyword: 'const', summary: '' },
     { name: 'outer', keyword: 'function', summary: 'Two lines.' },
-    { name: 'Old', keyword: 'type', summary: 'Old.', deprecated: 'Use `outer`.' },
+    { name: 'Tagged', keyword: 'type', summary: 'Tagged.' },
   ]);
 });
 

@@ -59,14 +59,9 @@ async function section(
 const sorted = (names: readonly Exported[]): readonly Exported[] =>
   names.toSorted((a, b) => a.name.localeCompare(b.name, 'en'));
 
-function row({ name, keyword, summary, deprecated }: Exported, values: Values): readonly string[] {
+function row({ name, keyword, summary }: Exported, values: Values): readonly string[] {
   const ofConstant = typeof values[name] === 'function' ? 'function' : 'constant';
-  const notice = deprecated === undefined ? '' : `**Deprecated.** ${prose(deprecated)}`;
-  return [
-    code(name),
-    keyword === 'const' ? ofConstant : keyword,
-    `${notice} ${prose(summary)}`.trim(),
-  ];
+  return [code(name), keyword === 'const' ? ofConstant : keyword, prose(summary)];
 }
 
 /** The pages that mention the name most. A plain word, such as `info`, counts only if imported. */

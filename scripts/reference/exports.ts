@@ -8,8 +8,6 @@ export interface Exported {
   readonly keyword: string;
   /** The first paragraph of the doc comment, on one line; empty if there is none. */
   readonly summary: string;
-  /** The text of `@deprecated`. */
-  readonly deprecated: string | undefined;
   readonly members: readonly Exported[];
 }
 
@@ -26,19 +24,19 @@ function find(file: URL, isWanted: (name: string) => boolean): readonly Exported
     );
     // A blank line ends the comment of a module.
     const isAttached = comment && !text.slice(comment.end, statement.start).includes('\n\n');
-    const own = parsed(isAttached ? comment.value : '');
+    const summary = summaryOf(isAttached ? comment.value : '');
     if (statement.type === 'ExportAllDeclaration' && statement.exported) {
       const name = nameOf(statement.exported);
       if (!isWanted(name)) return [];
       const target = new URL(statement.source.value, file);
-      const opening = parsed(sourceOf(target).comments[0]?.value ?? '');
-      return [{ name, keyword: 'namespace', ...opening, members: exportsOf(target) }];
+      const opening = summaryOf(sourceOf(target).comments[0]?.value ?? '');
+      return [{ name, keyword: 'namespace', summary: opening, members: exportsOf(target) }];
     }
     if (statement.type === 'ExportNamedDeclaration' && statement.source) {
       const source = new URL(statement.source.value, file);
       return statement.specifiers
         .filter(({ exported }) => isWanted(nameOf(exported)))
-        .map((specifier) => reexported(specifier, source, own));
+        .map((specifier) => reexported(specifier, source));
     }
     const declared = statement.type === 'ExportNamedDeclaration' ? statement.declaration : null;
     const keyword = declared && keywords[declared.type];
@@ -48,7 +46,7 @@ function find(file: URL, isWanted: (name: string) => boolean): readonly Exported
         `${file.pathname}: cannot read ${text.slice(statement.start).split('\n')[0]}`,
       );
     const { name } = named.id;
-    return isWanted(name) ? [{ name, keyword, ...own, members: [] }] : [];
+    return isWanted(name) ? [{ name, keyword, summary, members: [] }] : [];
   });
   // Overloads repeat a name, and the first has the comment.
   return found.filter(({ name }, at) => found.findIndex((each) => each.name === name) === at);
@@ -77,25 +75,15 @@ function sourceOf(file: URL) {
 const nameOf = (node: ESTree.ModuleExportName): string =>
   node.type === 'Literal' ? node.value : node.name;
 
-function reexported(
-  { local, exported }: ESTree.ExportSpecifier,
-  source: URL,
-  own: Comment,
-): Exported {
+function reexported({ local, exported }: ESTree.ExportSpecifier, source: URL): Exported {
   const original = nameOf(local);
   const [declared] = find(source, (each) => each === original);
   if (declared === undefined) throw new Error(`${source.pathname} does not declare ${original}`);
-  return { ...declared, name: nameOf(exported), deprecated: own.deprecated ?? declared.deprecated };
+  return { ...declared, name: nameOf(exported) };
 }
 
-type Comment = Pick<Exported, 'summary' | 'deprecated'>;
-
-function parsed(comment: string): Comment {
+function summaryOf(comment: string): string {
   const text = comment.replaceAll(/^ ?\* ?/gm, '').trim();
-  const oneLine = (lines: string): string => lines.replaceAll(/\s+/g, ' ').trim();
-  const deprecated = /@deprecated\b([^@]*)/.exec(text)?.[1];
-  return {
-    summary: oneLine(text.split(/\n\n|(?:^|\s)@[a-z]+\s/)[0]!),
-    deprecated: deprecated === undefined ? undefined : oneLine(deprecated),
-  };
+  const [paragraph] = text.split(/\n\n|(?:^|\s)@[a-z]+\s/);
+  return paragraph!.replaceAll(/\s+/g, ' ').trim();
 }
