@@ -66,7 +66,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   // A system offers the calls that workloads declare.
   nodes: [...src('core assert'), 'workloads'],
   'src/store': [...base, ...src('causes'), 'nodes/patterns'],
-  'src/store/formats': src('core'),
+  'src/store/formats': src('core store/migrations'),
   'src/network': base,
   'src/config': src('core redaction'),
   'src/compose/project': src('core'),

@@ -5,7 +5,7 @@ import { defaultBudget } from '../../src/core/seams/checker.ts';
 import { describeVerdict } from '../../src/core/findings/verdict.ts';
 import {
   type Conditions,
-  describeConditions,
+  networkLimitsOf,
   quietConditions,
 } from '../../src/simulator/conditions.ts';
 import type { RawCheckerOptions } from '../claims/options.ts';
@@ -129,7 +129,7 @@ describe('a simulated network', () => {
     process: 'phase',
     type: 'info',
     f: 'set-up',
-    value: { toxiproxy: describeConditions({ ...quietConditions, ...conditions }) },
+    value: networkLimitsOf({ ...quietConditions, ...conditions }),
   });
   const lossy = setUp({ lossesPerHour: 1000 });
 

@@ -2,6 +2,7 @@
  * How long a simulated network may hold back a live node's heartbeats without any injected fault.
  * No detector with a shorter timeout can avoid suspecting that node.
  */
+import { fields } from '../../src/core/data/fields.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { randomResets } from '../../src/core/model/simulated-record.ts';
 import { fieldOf } from '../availability/marks.ts';
@@ -13,25 +14,18 @@ const heartbeatsLostMax = 3;
 /** The frames that a reconnection takes: two round trips, to connect and to resume. */
 const reconnectFrames = 4;
 
-/**
- * Reads the conditions from the mark `set-up` (`describeConditions` of the simulator). Undefined
- * for a real network, whose conditions are not known.
- */
+/** Reads the `NetworkLimits` of the mark `set-up`. Undefined for a real network, which has none. */
 export function silenceMsMax(
   marks: readonly Entry[],
   heartbeatMs: number,
   { mayReset = true } = {},
 ): number | undefined {
   const setUp = marks.find(({ process, f }) => process === phaseProcess && f === 'set-up');
-  // The field `toxiproxy` describes the network. In a simulation it is a text that names the range
-  // of latencies, and the slow frames and connection losses if there are any.
-  const conditions = setUp && fieldOf(setUp, 'toxiproxy');
-  if (typeof conditions !== 'string') return undefined;
-  const latencyMsMax = /latency [\d.]+–([\d.]+) ms/.exec(conditions)?.[1];
-  if (latencyMsMax === undefined) return undefined;
-  const delayMs = Number(latencyMsMax) * (conditions.includes('% slow') ? slowFactor : 1);
+  const { latencyMsMax, hasSlowFrames, hasRandomResets } = fields(setUp?.value);
+  if (typeof latencyMsMax !== 'number') return undefined;
+  const delayMs = latencyMsMax * (hasSlowFrames === true ? slowFactor : 1);
   const lossMs =
-    mayReset && conditions.includes('losses an hour')
+    mayReset && hasRandomResets === true
       ? heartbeatsLostMax * heartbeatMs + reconnectFrames * delayMs
       : 0;
   return Math.ceil(heartbeatMs + delayMs + lossMs);

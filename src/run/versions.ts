@@ -22,9 +22,9 @@ export function versions(): { readonly dsp: string; readonly node: string } {
 }
 
 /** The value of the set-up mark. `servers` is a list such as `db: PostgreSQL 15.14`. */
-export function setUpMark({ toxiproxy, servers: byNode }: Cluster): object {
+export function setUpMark({ toxiproxy, networkLimits, servers: byNode }: Cluster): object {
   const servers = Object.entries(byNode ?? {}).map(([node, version]) => `${node}: ${version}`);
-  return { ...versions(), toxiproxy, ...(servers.length > 0 && { servers }) };
+  return { ...versions(), toxiproxy, ...networkLimits, ...(servers.length > 0 && { servers }) };
 }
 
 /** The database versions in a simulated run's set-up mark; empty for other runs. */

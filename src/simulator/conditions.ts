@@ -7,6 +7,7 @@
  * With one fixed set of conditions some bugs could never appear. Conditions that are set by an
  * option are not drawn.
  */
+import type { NetworkLimits } from '../core/model/simulated-record.ts';
 import { logUniform, seededRandom, type Random } from '../core/random.ts';
 
 export interface NetworkConditions {
@@ -65,6 +66,12 @@ export const areHarsh = (conditions: Conditions): boolean =>
   Object.entries(quietConditions).some(
     ([name, quietValue]) => conditions[name as keyof Conditions] > quietValue,
   );
+
+export const networkLimitsOf = (conditions: NetworkConditions): NetworkLimits => ({
+  latencyMsMax: conditions.latencyMsMax,
+  hasSlowFrames: conditions.slowShare > 0,
+  hasRandomResets: conditions.lossesPerHour > 0,
+});
 
 /** Three significant digits are precise enough, and short to read. */
 const round = (value: number): number => Number(value.toPrecision(3));

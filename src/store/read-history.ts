@@ -5,6 +5,7 @@ import { dataError, messageOf } from '../core/errors.ts';
 import { decodeEntries, decodeHeader } from '../core/history/codec.ts';
 import type { RecordedHistory } from '../core/history/entry.ts';
 import { linesOfFile } from './lines.ts';
+import { migrateSetUpMark } from './migrations/set-up-mark.ts';
 import { runFiles } from './run-folder.ts';
 
 /**
@@ -17,7 +18,9 @@ export function readHistory(folder: string): RecordedHistory {
   const [first] = linesOfFile(path);
   if (first === undefined)
     throw dataError(`${path}: is not a dsp history: it has no complete first line`);
-  const entries = { [Symbol.iterator]: () => decodeEntries(linesOfFile(path), path) };
+  const entries = {
+    [Symbol.iterator]: () => decodeEntries(linesOfFile(path), path).map(migrateSetUpMark),
+  };
   return { header: decodeHeader(first, path), entries, torn };
 }
 

@@ -20,6 +20,14 @@ export interface InjectedReset {
   readonly unanswered?: string;
 }
 
+/** The limits of a simulated network without a fault. They are fields of the mark `set-up`. */
+export interface NetworkLimits {
+  readonly latencyMsMax: number;
+  /** Some frames take up to ten times as long. */
+  readonly hasSlowFrames: boolean;
+  readonly hasRandomResets: boolean;
+}
+
 export interface SimulatedRecord {
   readonly injected?: BackgroundFaults | undefined;
 }

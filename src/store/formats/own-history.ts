@@ -7,6 +7,7 @@
  */
 import { DspError } from '../../core/errors.ts';
 import { decodeEntry, decodeHeader } from '../../core/history/codec.ts';
+import { migrateSetUpMark } from '../migrations/set-up-mark.ts';
 import type { Scan } from './edn-tokens.ts';
 import { isTooDeep } from './exact-json.ts';
 import { errorAtLine } from './foreign.ts';
@@ -35,7 +36,7 @@ export function readOwnHistory(pieces: Pieces, builder: HistoryBuilder): void {
     }
     try {
       if (isTooDeep(text)) throw errorAtLine(source, line, 'values are nested more than 200 deep');
-      builder.addEntry(decodeEntry(text, source, line), line);
+      builder.addEntry(migrateSetUpMark(decodeEntry(text, source, line)), line);
     } catch (thrown) {
       if (!(thrown instanceof DspError)) throw thrown;
       builder.skipEntry();
