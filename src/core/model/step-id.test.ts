@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
@@ -9,6 +10,14 @@ test('an id is parsed from its name, whatever the user has called roles, faults 
     fc.property(stepIds, (id) => void expect(parseStepId(printStepId(id))).toEqual(id)),
     { numRuns: scaled(5000) },
   );
+});
+
+test('the names in the runs of released versions print as they were parsed', () => {
+  const path = new URL('../../../test/fixtures/stored-step-names.txt', import.meta.url);
+  const names = readFileSync(path, 'utf8').trimEnd().split('\n');
+  const ids = names.map(parseStepId);
+  expect(ids.map(printStepId)).toEqual(names);
+  expect(ids.filter(({ form }) => form === 'point')).toHaveLength(13);
 });
 
 test.each([

@@ -94,7 +94,7 @@ export const callingFile = (): string | undefined =>
  * Where simulated code is running: ` at server.js:4`, ` in pg, called at server.js:4`, or nothing.
  * It does not depend on how a program has set up its stack traces.
  */
-export function userCallSite(): string {
+export function userCallSite({ namesPackage = true } = {}): string {
   const frames = getCallSites(framesMax, { sourceMap: false })
     .map((site) => sourcePositionOf(site.scriptName, site.lineNumber, site.columnNumber))
     // Line 0 is the loader's wrapper.
@@ -106,6 +106,7 @@ export function userCallSite(): string {
   const packageName = packageFile && /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(packageFile)![1];
   const userFrame = frames[userIndex];
   const location = userFrame && `at ${relative(process.cwd(), userFrame[0])}:${userFrame[1]}`;
-  if (packageName === undefined) return location === undefined ? '' : ` ${location}`;
+  if (packageName === undefined || !namesPackage)
+    return location === undefined ? '' : ` ${location}`;
   return location === undefined ? ` in ${packageName}` : ` in ${packageName}, called ${location}`;
 }

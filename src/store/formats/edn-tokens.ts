@@ -3,7 +3,7 @@
  * returns an interned substring, and `copyOfText` a copy that does not keep the whole input in
  * memory.
  */
-import { dataError } from '../../core/errors.ts';
+import { LineError } from './line-error.ts';
 import { copyOfText, internedSlice } from './names.ts';
 
 /** A reader's position in its input. */
@@ -30,7 +30,7 @@ export const scanOf = (text: string, source: string, line = 1): Scan => ({
 
 /** A `data` error at the reader's position. */
 export const ednSyntaxError = (scan: Scan, problem: string) =>
-  dataError(`${scan.source}:${scan.line}: ${problem}`);
+  new LineError(scan.source, scan.line, problem);
 
 const newline = 10;
 const space = 32;

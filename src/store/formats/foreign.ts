@@ -1,5 +1,5 @@
 /** Validates operations of other tools' histories, whatever their notation. */
-import { dataError, type DspError } from '../../core/errors.ts';
+import type { DspError } from '../../core/errors.ts';
 import {
   type EntryType,
   type Key,
@@ -7,6 +7,7 @@ import {
   type ProcessId,
 } from '../../core/history/entry.ts';
 import { entryTypes } from '../../core/history/entry-columns.ts';
+import { LineError } from './line-error.ts';
 import { copyOfText, internedSlice } from './names.ts';
 
 export interface RawOperation {
@@ -60,7 +61,7 @@ export const errorAtLine = (
   line: number,
   problem: string,
   hint?: string,
-): DspError => dataError(`${source}:${line}: ${problem}`, hint);
+): DspError => new LineError(source, line, problem, hint);
 
 /** Whether the value can name an object of a history. */
 export const isKey = (value: unknown): value is Key =>

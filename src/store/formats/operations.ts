@@ -8,6 +8,7 @@ import { DspError } from '../../core/errors.ts';
 import type { Scan } from './edn-tokens.ts';
 import { errorAtLine, type RawOperation } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
+import { LineError } from './line-error.ts';
 import type { Pieces } from './pieces.ts';
 import { isProse, noteProse } from './prose.ts';
 import { type QuickForm, quickReader } from './quick/quick-reader.ts';
@@ -81,7 +82,7 @@ interface Bracket {
  */
 function problemOfLine(thrown: unknown, source: string, line: number): DspError {
   if (!(thrown instanceof DspError)) throw thrown;
-  const isHere = thrown.message.startsWith(`${source}:${line}:`);
+  const isHere = thrown instanceof LineError && thrown.line === line;
   return isHere ? thrown : errorAtLine(source, line, `the operation has no end: ${thrown.message}`);
 }
 
