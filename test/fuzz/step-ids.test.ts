@@ -1,4 +1,4 @@
-/** Any string parses as a step's id and prints back, and its readers give a result or a sentence. */
+/** Any string parses as a step's id and prints back, and none of its readers crashes. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stepIds } from '../../src/core/model/step-id.fixture.ts';

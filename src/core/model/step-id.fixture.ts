@@ -50,7 +50,7 @@ const sources = fc.oneof(
 );
 
 const ledBy = (lead: fc.Arbitrary<Pick<PointStepId, 'source' | 'occasion'>>) =>
-  fc.tuple(atPoint, lead).map(([point, each]): PointStepId => ({ ...point, ...each }));
+  fc.tuple(atPoint, lead).map(([point, each]): PointStepId => Object.assign({}, point, each));
 
 const firstCrashes = ledBy(
   fc.oneof(

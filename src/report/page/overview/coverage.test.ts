@@ -72,11 +72,8 @@ test('a random fault that hit nothing does not count as tested', () => {
 });
 
 test('a subject of an exploration that has no result has not passed', () => {
-  const subjects = ['violation', 'unknown', 'not finished', 'warning', 'passed'].map((result) => ({
-    id: result,
-    tried: '',
-    result,
-  }));
+  const results = ['violation', 'unknown', 'not finished', 'warning', 'passed'] as const;
+  const subjects = results.map((result) => ({ id: result, tried: '', result }));
   const { totals } = coverage({ exploration: { tried: undefined, subjects, remarks: [] } });
   expect(lines(totals)).toEqual(['Requests and pairs: 2 passed, 1 failed, 2 not tested']);
 });

@@ -100,7 +100,7 @@ function fileSteps(name: FileDamageName): StepDefinition {
       const pattern = scope.at(-1) ?? '';
       // `flipped-bit:all` is the step of a pattern.
       if (!isFilePattern(pattern) || pattern === 'all') return undefined;
-      const generalId = stepName(parts, ...scope.with(-1, eachFile));
+      const generalId = stepName(parts, ...scope.slice(0, -1), eachFile);
       const general = all.find((step) => step.kind === name && step.name.id === generalId);
       return general && stepOfRole(ofFiles, system, general.role!, pattern);
     },
