@@ -54,12 +54,19 @@ const groups = [
   'overlapping faults',
 ];
 
+const kindsAtPoints: Readonly<Record<string, string>> = {
+  'crash points of the load': 'after-sync',
+  'crash points of start': 'start+after-sync',
+};
+
 /** A passing sweep of a cluster, of about the size of a whole sweep of etcd. */
 export const wholeSweep = {
   sweep: [
     passedStep('calm'),
     ...groups.flatMap((group, index) =>
-      [1, 2, 3, 4, 5].map((n) => passedStep(`fault-${index}:n${n}`, { group })),
+      [1, 2, 3, 4, 5].map((n) =>
+        passedStep(`${kindsAtPoints[group] ?? `fault-${index}`}:n${n}`, { group }),
+      ),
     ),
     passedStep('after-sync:wal/*.wal', { group: 'crash points of the load', recoverySeconds: 5 }),
     passedStep('kill:all', {
