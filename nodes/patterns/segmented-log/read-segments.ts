@@ -20,8 +20,9 @@ export interface ReadLog {
 }
 
 /**
- * Reads the segment files in order. A segment's base is the index of its first entry, and `replay`
- * parses one file into entries, the length of its intact part (`sound`) and the state of its tail.
+ * Reads the segment files among `names` in order. A segment's base is the index of its first entry,
+ * and `replay` parses one file into entries, the length of its intact part (`sound`) and the state
+ * of its tail.
  *
  * Cuts the unfinished (torn) write that a crash left. Throws `LogDamaged` for any other damage.
  */
@@ -29,12 +30,13 @@ export async function readSegments(
   rules: SegmentRules,
   env: SegmentEnv,
   { snapshot, replay }: SegmentOptions,
+  names: readonly string[],
 ): Promise<ReadLog & { readonly segments: readonly Segment[] }> {
   const { files } = env;
   const segments: Segment[] = [];
   const entries: LogEntry[] = [];
   let before = snapshot;
-  const bases = await neededBases(env, snapshot);
+  const bases = await neededBases(env, basesAmong(names), snapshot);
   for (const base of bases) {
     const name = segmentName(base);
     const replayed = replay((await files.read(name)) ?? new Uint8Array(), base);
@@ -57,8 +59,11 @@ export async function readSegments(
 }
 
 /** Removes the segments that the snapshot covers completely, and returns the bases of the rest. */
-async function neededBases({ files }: SegmentEnv, snapshot: LogPosition): Promise<LogIndex[]> {
-  const bases = basesAmong(await files.list());
+async function neededBases(
+  { files }: SegmentEnv,
+  bases: readonly LogIndex[],
+  snapshot: LogPosition,
+): Promise<LogIndex[]> {
   // The index in `bases` of the segment that has the first entry after the snapshot.
   const first = bases.findLastIndex((base) => base <= snapshot.index + 1);
   if (first < 0 && bases.length > 0)

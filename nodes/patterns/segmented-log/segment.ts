@@ -31,9 +31,9 @@ const prefix = 'log-';
 /** Names sort like their numbers. */
 export const segmentName = (base: LogIndex): string => `${prefix}${String(base).padStart(10, '0')}`;
 
-/** The bases of the log's files among these names, in order. */
+/** The bases of the log's files among these names, in order. Unfinished copies do not count. */
 export const basesAmong = (names: readonly string[]): LogIndex[] =>
   names
-    .filter((name) => name.startsWith(prefix))
+    .filter((name) => name.startsWith(prefix) && /\d$/.test(name))
     .map((name) => logIndex(Number(name.slice(prefix.length))))
     .toSorted((a, b) => a - b);

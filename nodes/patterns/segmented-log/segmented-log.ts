@@ -13,6 +13,7 @@
  */
 import type { LogIndex, LogPosition } from '../write-ahead-log/entry.ts';
 import { encodeMark } from '../write-ahead-log/record.ts';
+import { forgetFailedSync, hasFailedSync, rewriteSegment, syncSegment } from './failed-sync.ts';
 import { readSegments, type ReadLog } from './read-segments.ts';
 import type { SegmentEnv, SegmentOptions } from './segment-options.ts';
 import { correctRules, segmentName, type Segment, type SegmentRules } from './segment.ts';
@@ -49,9 +50,12 @@ export async function openSegmentsBy(
   env: SegmentEnv,
   options: SegmentOptions,
 ): Promise<ReadLog & { readonly segments: Segments }> {
-  const read = await readSegments(rules, env, options);
+  const names = await env.files.list();
+  const read = await readSegments(rules, env, options, names);
   const segments = new SegmentFiles(rules, env, options, [...read.segments]);
-  await segments.settle(read.entries.at(-1) ?? read.before);
+  const last = read.entries.at(-1) ?? read.before;
+  if (hasFailedSync(names)) await segments.recoverFromFailedSync(last);
+  await segments.settle(last);
   return { ...read, segments };
 }
 
@@ -82,12 +86,12 @@ class SegmentFiles implements Segments {
   async write(last: LogPosition, records: readonly EntryRecord[]): Promise<void> {
     if (this.isFull(last)) {
       // Sync the full segment once more: its last mark was appended after its last sync.
-      await this.#env.files.syncFile(this.#current.name);
+      await this.#sync();
       await this.#begin(last, records[0]?.at.index);
     }
     const parts = records.map(({ bytes }) => bytes);
     await this.#append(parts.length === 1 ? parts[0]! : Buffer.concat(parts));
-    await this.#env.files.syncFile(this.#current.name);
+    await this.#sync();
     await this.#mark(records.at(-1)?.at ?? last);
   }
 
@@ -100,7 +104,7 @@ class SegmentFiles implements Segments {
     // The file ends after the entry at `last`, or after its opening mark if no entry of it stays.
     current.bytes = ends[last.index - current.base] ?? head;
     await files.truncate(current.name, current.bytes);
-    await files.syncFile(current.name);
+    await this.#sync();
     await this.#mark(last);
   }
 
@@ -118,10 +122,21 @@ class SegmentFiles implements Segments {
     await this.#begin(last);
   }
 
+  /** Only the newest segment can be affected, because none begins after a failed sync. */
+  async recoverFromFailedSync(last: LogPosition): Promise<void> {
+    const { files } = this.#env;
+    if (this.#segments.length > 0) {
+      const mark = encodeMark(last);
+      await rewriteSegment(files, this.#current.name, mark);
+      this.#current.bytes += mark.length;
+    }
+    await forgetFailedSync(files);
+  }
+
   /** Makes the entries that were read durable, and ensures that there is a segment to write to. */
   async settle(last: LogPosition): Promise<void> {
     if (this.#segments.length === 0) return this.#begin(last);
-    await this.#env.files.syncFile(this.#current.name);
+    await this.#sync();
     await this.#env.files.syncFolder();
     await this.#mark(last);
   }
@@ -146,7 +161,7 @@ class SegmentFiles implements Segments {
     const segment = { base, name: segmentName(base), bytes: 0 };
     this.#segments.push(segment);
     await this.#append(encodeMark(last));
-    await files.syncFile(segment.name);
+    await this.#sync();
     await files.syncFolder();
     trace('segment-begun', { base, first, last: last.index });
   }
@@ -155,7 +170,11 @@ class SegmentFiles implements Segments {
   #mark(last: LogPosition): Promise<void> {
     const written = this.#append(encodeMark(last));
     if (!this.#options.syncsMarks) return written;
-    return written.then(() => this.#env.files.syncFile(this.#current.name));
+    return written.then(() => this.#sync());
+  }
+
+  #sync(): Promise<void> {
+    return syncSegment(this.#env.files, this.#current.name);
   }
 
   #append(bytes: Uint8Array): Promise<void> {
