@@ -42,7 +42,7 @@ export const powerLoss = nodeFaultNemesis<PowerLossFields>({
   undo: (nodes, node) => nodes.restart(node),
 
   options: {
-    [stateOption]: `what is left of unsynced changes, such as data-lost, zeros or torn; the demo systems ignore it [${randomState}]`,
+    [stateOption]: `what is left of unsynced changes, such as data-lost, zeros or torn [${randomState}]`,
     ...diskModelOption,
   },
   parseOptions,

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { NodeId } from '../../src/core/model/ids.ts';
 import { askStatus } from '../kit/ask-status.ts';
+import { FlatFolder } from '../../src/runtimes/disks/model/flat-folder.ts';
 import { codeOf, quorumCluster } from './quorum-cluster.fixture.ts';
 
 type Five = [NodeId, NodeId, NodeId, NodeId, NodeId];
@@ -64,8 +65,7 @@ describe('a quorum store', () => {
     const [n1, n2] = ids as Five;
     for (let n = 0; n < 100; n++) await put(n1, n, `key${n % 7}`);
     for (const node of ids) {
-      const logs = simulation
-        .disk(node)
+      const logs = new FlatFolder(simulation.disk(node))
         .list()
         .filter((name) => name.startsWith('log-'));
       expect(logs.length).toBeLessThan(5);
@@ -81,11 +81,8 @@ describe('a quorum store', () => {
     const [n1, n2] = ids as Five;
     for (let n = 0; n < 5; n++) await put(n1, n);
     simulation.kill(n2);
-    const log = simulation
-      .disk(n2)
-      .list()
-      .find((name) => name.startsWith('log-'));
-    simulation.disk(n2).flipBit(log!, 500);
+    const folder = new FlatFolder(simulation.disk(n2));
+    folder.file(folder.list().find((name) => name.startsWith('log-'))!).flipBit(500);
     simulation.start(n2);
     await simulation.run(1000);
     expect(simulation.isAlive(n2)).toBe(false);

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { SessionError } from '../../src/core/model/error-registry.ts';
+import { FlatFolder } from '../../src/runtimes/disks/model/flat-folder.ts';
 import { LogCluster } from './log-cluster.fixture.ts';
 import type { RegisterSession } from '../../workloads/register-calls.ts';
 
@@ -270,7 +271,7 @@ describe('a disk that cannot be trusted', () => {
     for (let n = 0; n < 5; n++) await put(cluster, session, n);
     const [victim] = cluster.others(leader) as [NodeId];
     simulation.kill(victim);
-    simulation.disk(victim).flipBit(file, 8 * 3);
+    new FlatFolder(simulation.disk(victim)).file(file).flipBit(8 * 3);
     simulation.start(victim);
     await simulation.run(100);
     expect(simulation.isAlive(victim)).toBe(false);

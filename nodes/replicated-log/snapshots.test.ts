@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { NodeId } from '../../src/core/model/ids.ts';
 import { traceOf } from '../../src/core/model/trace.ts';
+import { FlatFolder } from '../../src/runtimes/disks/model/flat-folder.ts';
 import {
   discardedEntriesAreCovered,
   snapshotsAgree,
@@ -31,10 +32,8 @@ async function clusterOf(seed = 1) {
 }
 
 const filesOf = (cluster: LogCluster, node: NodeId): number =>
-  cluster.simulation
-    .disk(node)
-    .list()
-    .filter((name) => name.startsWith('log-')).length;
+  new FlatFolder(cluster.simulation.disk(node)).list().filter((name) => name.startsWith('log-'))
+    .length;
 
 describe('snapshots', () => {
   test('keep the log short on every node, and have the same state everywhere', async () => {

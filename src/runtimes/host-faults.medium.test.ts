@@ -1,9 +1,10 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { replaceFile } from '../../nodes/sdk/files.ts';
+import { hostFolders } from '../../nodes/sdk/host/host-faults.ts';
 import { faultyHost } from '../../nodes/sdk/host/node-host.ts';
 import { nodeId } from '../core/model/ids.ts';
 import { seededRandom } from '../core/random.ts';
@@ -24,7 +25,7 @@ async function restart(): Promise<void> {
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'dsp-host-'));
-  injector = injectHostFaults({ nodes: [n1], seed: 's' }, () => folder);
+  injector = injectHostFaults({ nodes: [n1], seed: 's', diskModel: 'linux' }, () => folder);
   clocks = injector.clocks;
   disks = injector.disks({ whileDead: (_, act) => act(), onDiskFreed() {} });
   node = faultyHost(folder, seededRandom(1));
@@ -69,17 +70,39 @@ describe('the clocks of a node on this host', () => {
 });
 
 describe('a power failure of a node on this host', () => {
-  test('leaves what is synced, and any part of the rest', async () => {
-    const lengths = new Set<number>();
-    for (let times = 0; times < 20; times++) {
-      await replaceFile(node.files, 'f', Buffer.from('synced'));
-      await write('f', '1234');
-      const { bytesLost } = await disks.losePower(n1);
-      await restart();
-      expect(await textOf('f')).toBe('synced1234'.slice(0, 10 - bytesLost));
-      lengths.add(bytesLost);
-    }
-    expect(lengths.size).toBeGreaterThan(2);
+  test.each([
+    ['data-lost', 'synced', 4],
+    ['zeros', 'synced\0\0\0\0', 4],
+    ['all-kept', 'synced1234', 0],
+  ])('leaves what is synced, and the rest in the state %s', async (state, text, bytesLost) => {
+    await replaceFile(node.files, 'f', Buffer.from('synced'));
+    await write('f', '1234');
+    expect(await disks.losePower(n1, state)).toMatchObject({ state, bytesLost });
+    await restart();
+    expect(await textOf('f')).toBe(text);
+  });
+
+  const append = { event: 'append', name: 'f', base64: btoa('1234') };
+  test.each([
+    ['an append that was not begun', `${JSON.stringify(append)}\n`, ''],
+    ['half of an append', `${JSON.stringify(append)}\n`, '12'],
+    ['half of a line', JSON.stringify(append).slice(0, 20), ''],
+    ['a truncation that was not made', '{"event":"truncate","name":"f","length":0}\n', ''],
+    ['a rename that was not made', '{"event":"rename","name":"f","to":"g"}\n', ''],
+    ['a removal that was not made', '{"event":"remove","name":"f"}\n', ''],
+  ])('keeps what was synced after a kill that left %s', async (_, recorded, written) => {
+    await replaceFile(node.files, 'f', Buffer.from('synced'));
+    const { journal, files } = hostFolders(folder);
+    appendFileSync(journal, recorded);
+    appendFileSync(join(files, 'f'), written);
+    await restart();
+    await write('f', '!');
+    await node.files.syncFile('f');
+    await node.files.syncFolder();
+    await disks.losePower(n1);
+    await restart();
+    expect(await node.files.list()).toEqual(['f']);
+    expect(await textOf('f')).toBe(`synced${written}!`);
   });
 
   test('undoes renames and removals unless the folder was synced', async () => {
@@ -91,14 +114,13 @@ describe('a power failure of a node on this host', () => {
     await node.files.rename('a', 'b');
     await node.files.remove('c');
     await write('d', 'd');
-    await node.files.syncFile('d');
-    await disks.losePower(n1);
+    await disks.losePower(n1, 'all-lost');
     await restart();
     expect(await node.files.list()).toEqual(['a', 'b', 'c']);
     expect(await Promise.all(['a', 'b', 'c'].map(textOf))).toEqual(['a', 'b', 'c']);
     await node.files.rename('a', 'b');
     await node.files.syncFolder();
-    await disks.losePower(n1);
+    await disks.losePower(n1, 'all-lost');
     await restart();
     expect(await node.files.list()).toEqual(['b', 'c']);
   });
@@ -160,7 +182,7 @@ describe('a faulty disk of a node on this host', () => {
     await node.files.syncFile('f');
     await disks.losePower(n1);
     await restart();
-    expect(await textOf('f')).toMatch(/^synced1?2?3?\0+$/);
+    expect(await textOf('f')).toBe('synced\0\0\0\0');
   });
 
   test('tears every write until it is repaired, in the next process too', async () => {

@@ -5,6 +5,7 @@
  * clock and disk are not affected.
  */
 import { writeFileSync } from 'node:fs';
+import type { DiskModel } from '../core/faults/disk-model.ts';
 import { causesOfDisk } from '../core/faults/excuses.ts';
 import {
   type HostFaults,
@@ -18,6 +19,7 @@ import { correctClock, NodeClock } from '../../nodes/sdk/node-clock.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import { seededRandom } from '../core/random.ts';
 import type { Clocks, DiskErrors, DiskHits } from '../core/seams/host-faults.ts';
+import type { ClusterSpec } from '../core/seams/runtime.ts';
 import { hostDate } from '../core/time.ts';
 import { HostDisk } from './disks/model/host-disk.ts';
 import type { DiskInjector } from './nodes.ts';
@@ -27,16 +29,23 @@ export interface HostFaultInjector extends DiskInjector {
   readonly emptyDisk: (node: NodeId) => Promise<boolean>;
 }
 
+export interface FaultyHosts extends Pick<ClusterSpec, 'seed'> {
+  readonly nodes: readonly NodeId[];
+  readonly diskModel: DiskModel;
+}
+
 /**
  * Prepares the disks of all nodes before any of them starts. `folderOf` returns a node's data
  * folder.
  */
 export function injectHostFaults(
-  { nodes, seed }: { readonly nodes: readonly NodeId[]; readonly seed: string },
+  { nodes, seed, diskModel }: FaultyHosts,
   folderOf: (node: NodeId) => string,
 ): HostFaultInjector {
   const epochMs = hostDate().getTime() - trueNowMs();
-  const hosts = new Map(nodes.map((node) => [node, new NodeHost(folderOf(node), epochMs)]));
+  const hosts = new Map(
+    nodes.map((node) => [node, new NodeHost(folderOf(node), epochMs, diskModel)]),
+  );
   const host = (node: NodeId): NodeHost => hosts.get(node)!;
   const random = seededRandom(seed).fork('disk-damage');
   return {
@@ -61,7 +70,8 @@ export function injectHostFaults(
     },
     // `whileDead` runs an action while the node is down.
     disks: ({ whileDead, onDiskFreed }) => ({
-      losePower: (node) => whileDead(node, async () => host(node).disk.losePower(random)),
+      losePower: (node, state) =>
+        whileDead(node, async () => host(node).disk.losePower(random, state)),
       damage: (node) => whileDead(node, async () => host(node).disk.flipAnyBit(random)),
       fail: async (node, errors) =>
         host(node).inject('error', (changed) => (changed.errors = errors)),
@@ -112,9 +122,9 @@ class NodeHost {
   /** The hit counts at the time each fault was last injected. */
   readonly #hitsAtInjection = { error: 0, full: 0, slow: 0 };
 
-  constructor(folder: string, epochMs: number) {
+  constructor(folder: string, epochMs: number, diskModel: DiskModel) {
     this.clock = new NodeClock(correctClock(epochMs), trueNowMs);
-    this.disk = new HostDisk(folder);
+    this.disk = new HostDisk(folder, diskModel);
     this.#paths = hostFolders(folder);
     writeFileSync(this.#paths.hits, '');
     this.change(() => {});

@@ -1,11 +1,14 @@
 /** A single simulated node without a program, for tests of code that needs an Env. */
 import type { Env } from '../../nodes/sdk/env.ts';
 import { nodeId, type NodeId } from '../core/model/ids.ts';
+import { FlatFolder } from '../runtimes/disks/model/flat-folder.ts';
 import { Simulation } from './simulation.ts';
 
 export interface SimulatedNode {
   readonly simulation: Simulation;
   readonly id: NodeId;
+  /** The node's files, which a test may change behind its back. */
+  readonly folder: FlatFolder;
   /** The Env of the node's current process. */
   readonly env: () => Env;
   /** Ends the node by a kill or a power failure, and restarts it on the same disk. */
@@ -26,6 +29,7 @@ export function simulatedNode(seed: number | string = 1): SimulatedNode {
   return {
     simulation,
     id,
+    folder: new FlatFolder(simulation.disk(id)),
     env: () => env!,
     restart(how) {
       if (how === 'kill') simulation.kill(id);

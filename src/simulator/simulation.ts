@@ -10,6 +10,8 @@ import { correctClock, NodeClock } from '../../nodes/sdk/node-clock.ts';
 import type { Env } from '../../nodes/sdk/env.ts';
 import type { NodeProgram, NodeSettings } from '../../nodes/sdk/program.ts';
 import type { AssertionChannel } from '../assert/protocol.ts';
+import { diskModelOf } from '../core/faults/disk-model.ts';
+import type { PowerLoss } from '../core/faults/power-loss.ts';
 import { clientsHost, type HostId, type NodeId } from '../core/model/ids.ts';
 import { exitedWith } from '../core/model/node-exit.ts';
 import { seededRandom, type Random } from '../core/random.ts';
@@ -18,8 +20,8 @@ import { nsPerMs, type MonotonicTimeMs } from '../core/time.ts';
 import type { Traced } from '../core/model/trace.ts';
 import { virtualEpochMs, VirtualTime } from './clock/virtual-time.ts';
 import { quietConditions, type Conditions } from './conditions.ts';
-import type { DiskLoss, SimulatedDisk } from '../runtimes/disks/model/disk.ts';
-import { newDisk } from './disk/new-disk.ts';
+import type { SimulatedDisk } from '../runtimes/disks/model/disk.ts';
+import { programDisk } from '../runtimes/disks/model/program-disk.ts';
 import type { SimulatedHostId } from './network/link.ts';
 import type { NetworkProcess } from './network/medium.ts';
 import { SimulatedNetwork } from './network/network.ts';
@@ -79,7 +81,7 @@ export class Simulation {
         node,
         {
           clock: new NodeClock(correctClock(virtualEpochMs), () => this.time.nowMs),
-          disk: newDisk(conditions.syncMs, options.settings, () => this.time.nowMs),
+          disk: this.#newDisk(conditions.syncMs),
           powerLosses: this.#random.fork(node).fork('power-losses'),
           starts: 0,
           process: undefined,
@@ -150,7 +152,7 @@ export class Simulation {
   }
 
   /** Kills the node and loses some or all unsynced data of its disk. */
-  losePower(node: NodeId, state?: string): DiskLoss {
+  losePower(node: NodeId, state?: string): PowerLoss {
     this.kill(node);
     const { disk, powerLosses } = this.#host(node);
     return disk.losePower(powerLosses, state);
@@ -163,7 +165,7 @@ export class Simulation {
   replaceDisk(node: NodeId): boolean {
     const host = this.#host(node);
     const { normalSyncMs, syncMs, writes } = host.disk;
-    host.disk = newDisk(normalSyncMs, this.#options.settings, () => this.time.nowMs);
+    host.disk = this.#newDisk(normalSyncMs);
     host.disk.syncMs = syncMs;
     return writes > 0;
   }
@@ -239,6 +241,10 @@ export class Simulation {
     promise.finally(() => (isSettled = true)).catch(() => {});
     await this.runUntil(() => isSettled, limitMs);
     return promise;
+  }
+
+  #newDisk(syncMs: number): SimulatedDisk {
+    return programDisk(diskModelOf(this.#options.settings.options), syncMs, () => this.time.nowMs);
   }
 
   #host(node: NodeId): Host {

@@ -79,11 +79,11 @@ describe('generation clock', () => {
   test('one flipped bit in the file, whichever it is, keeps the node from starting', async () => {
     const node = simulatedNode();
     await node.settle((await open(node)).enterAndVote(g(5), n2));
-    const bits = node.simulation.disk(node.id).read('generation')!.length * 8;
+    const bits = node.folder.read('generation')!.length * 8;
     for (let bit = 0; bit < bits; bit++) {
-      node.simulation.disk(node.id).flipBit('generation', bit);
+      node.folder.file('generation').flipBit(bit);
       await expect(open(node)).rejects.toThrow(DiskDamaged);
-      node.simulation.disk(node.id).flipBit('generation', bit);
+      node.folder.file('generation').flipBit(bit);
     }
   });
 

@@ -60,9 +60,9 @@ describe('lamport clock', () => {
   test('one flipped bit in the file keeps the node from starting', async () => {
     const node = simulatedNode();
     (await open(node)).tick();
-    node.simulation.disk(node.id).flipBit('lamport-clock', 100);
+    node.folder.file('lamport-clock').flipBit(100);
     await expect(open(node)).rejects.toThrow(DiskDamaged);
-    node.simulation.disk(node.id).flipBit('lamport-clock', 100);
+    node.folder.file('lamport-clock').flipBit(100);
     expect((await open(node)).now).toBeGreaterThan(0);
   });
 });

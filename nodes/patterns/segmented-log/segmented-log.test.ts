@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { seededRandom } from '../../../src/core/random.ts';
 import {
   simulatedNode,
   type SimulatedNode,
@@ -41,10 +42,7 @@ const all = { entriesMax: 1000, bytesMax: 1e6 };
 const commandsOf = (log: WriteAheadLog<number>): number[] =>
   log.entriesFrom(log.first, all).map(({ command }) => command);
 const filesOf = (node: SimulatedNode): number[] =>
-  node.simulation
-    .disk(node.id)
-    .list()
-    .map((name) => Number(name.split('-')[1]));
+  node.folder.list().map((name) => Number(name.split('-')[1]));
 
 async function filled(to: number) {
   const node = simulatedNode();
@@ -118,14 +116,25 @@ describe('segmented log', () => {
 
   test('damage at the end of a segment is damage, for another one follows', async () => {
     const { node } = await filled(10);
-    const disk = node.simulation.disk(node.id);
-    disk.truncate('log-0000000004', disk.read('log-0000000004')!.length - 30);
+    node.folder.truncate('log-0000000004', node.folder.read('log-0000000004')!.length - 30);
     await expect(open(node)).rejects.toThrow('the log is damaged');
+  });
+
+  test('keeps an entry that it has recovered from the cache after a failed sync', async () => {
+    const { node, log } = await filled(1);
+    node.simulation.disk(node.id).fail({ of: 'sync', lasting: false }, seededRandom(1));
+    await expect(fill(node, log, 2)).rejects.toThrow('EIO');
+    node.restart('kill');
+    expect(commandsOf(await open(node))).toEqual([1, 2]);
+    node.simulation.losePower(node.id, 'all-lost');
+    node.simulation.start(node.id);
+    expect(commandsOf(await open(node))).toEqual([1, 2]);
+    expect(filesOf(node)).toEqual([1]);
   });
 
   test('what a crash left of a new segment is removed', async () => {
     const { node } = await filled(9);
-    node.simulation.disk(node.id).append('log-0000000010', Buffer.from('WAL1'));
+    node.folder.append('log-0000000010', Buffer.from('WAL1'));
     expect(commandsOf(await open(node))).toHaveLength(9);
     expect(filesOf(node)).toEqual([1, 4, 7]);
   });

@@ -118,7 +118,7 @@ describe('write-ahead log', () => {
       log.append(g1, command);
       await node.settle(log.sync());
     }
-    node.simulation.disk(node.id).flipBit(file, 8 * 30);
+    node.folder.file(file).flipBit(8 * 30);
     await expect(open(node)).rejects.toThrow(LogDamaged);
   });
 
@@ -129,7 +129,7 @@ describe('write-ahead log', () => {
     log.append(g1, 'a');
     await node.settle(log.sync());
     node.restart('power-loss');
-    node.simulation.disk(node.id).flipBit(file, bit);
+    node.folder.file(file).flipBit(bit);
     return open(node, openWriteAheadLog, options).then(commandsOf, (error: unknown) => error);
   };
   const markBits = 8 * headerBytes;
@@ -152,7 +152,7 @@ describe('write-ahead log', () => {
     const log = await open(node);
     log.append(g1, 'a');
     await node.settle(log.sync());
-    node.simulation.disk(node.id).append(file, Buffer.from('WAL1 rubbish'));
+    node.folder.append(file, Buffer.from('WAL1 rubbish'));
     const again = await open(node);
     again.append(g1, 'b');
     await node.settle(again.sync());
@@ -219,11 +219,14 @@ describe('whatever happens to the node', () => {
 
   test('one that acknowledges before the sync does not', async () => {
     const { part } = writeAheadLogBugs['ack-before-fsync'];
-    const kept = keepsItsPromise(
-      ['append', 'sync', 'append', 'sync', 'append', 'sync', 'power-loss'],
-      part,
-    );
-    expect(await kept).toBe(false);
+    const taken: Step[] = [];
+    const kept: boolean[] = [];
+    // A power failure may happen to spare the unsynced entries.
+    for (let entries = 1; entries <= 5; entries++) {
+      taken.push('append', 'sync');
+      kept.push(await keepsItsPromise([...taken, 'power-loss'], part));
+    }
+    expect(kept).toContain(false);
   });
 
   test('which shows only in a power failure', async () => {

@@ -1,101 +1,82 @@
 /**
- * Files with a journal of what would survive a power failure.
+ * Files with a journal of every change and sync.
  *
  * The operating system keeps everything that a killed process wrote, synced or not. So the
- * controller simulates the power failure: once the node is dead, it removes everything that the
- * journal does not list as durable. Files are identified by their inode, since a rename may be lost
- * too. A removed or replaced file is kept in a separate folder until the removal is durable.
+ * controller simulates the power failure: it replays the journal on a simulated disk, and once the
+ * node is dead, replaces the real files by what that disk has left.
+ *
+ * A change is recorded before it is made, and a sync after it has returned. A kill can therefore
+ * leave the last recorded change unfinished. The next process records the sizes of all files, which
+ * show how much of that change was made.
  */
-import {
-  closeSync,
-  existsSync,
-  fstatSync,
-  linkSync,
-  openSync,
-  readdirSync,
-  readSync,
-  rmSync,
-  statSync,
-  writeSync,
-} from 'node:fs';
+import { openSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Files } from '../files.ts';
 import type { hostFolders } from './host-faults.ts';
 
-/** One line of the journal. `file` is an inode number. */
-export type DiskEvent =
-  /** Only the first `length` bytes are durable. */
-  | { readonly event: 'sync'; readonly file: number; readonly length: number }
-  /** The bytes after `length` that were truncated, in base64. */
-  | {
-      readonly event: 'truncate';
-      readonly file: number;
-      readonly length: number;
-      readonly cut: string;
-    }
-  /** The file was renamed while it had `length` bytes. */
-  | { readonly event: 'rename'; readonly file: number; readonly length: number }
-  /** The file is gone, and its inode number may be reused. */
-  | { readonly event: 'forget'; readonly file: number }
-  /** Only these names are durable. */
-  | { readonly event: 'sync-folder'; readonly files: Readonly<Record<string, number>> };
+export type FileChange =
+  | { readonly event: 'append'; readonly name: string; readonly base64: string }
+  | { readonly event: 'truncate'; readonly name: string; readonly length: number }
+  | { readonly event: 'rename'; readonly name: string; readonly to: string }
+  | { readonly event: 'remove'; readonly name: string };
 
-/** The numbers of the files in a folder, by name. */
-export const fileNumbers = (folder: string): Record<string, number> =>
-  Object.fromEntries(readdirSync(folder).map((name) => [name, statSync(join(folder, name)).ino]));
+export type DiskEvent =
+  | FileChange
+  | { readonly event: 'sync' | 'failed-sync'; readonly name: string }
+  | { readonly event: 'sync-folder' }
+  | { readonly event: 'start'; readonly sizes: FileSizes };
+
+/** `atMs` is true time. */
+export type JournalLine = DiskEvent & { readonly atMs: number };
+
+export type FileSizes = readonly (readonly [name: string, bytes: number])[];
+
+export interface JournalledFiles extends Files {
+  /** Records that a sync has written nothing. The data stays readable, as in Linux's cache. */
+  failSync(name: string): void;
+}
+
+export const fileSizes = (folder: string): FileSizes =>
+  readdirSync(folder).map((name) => [name, statSync(join(folder, name)).size]);
 
 /** `files` must be those of `folders.files`, and must be used one operation at a time. */
-export function journalled(files: Files, folders: ReturnType<typeof hostFolders>): Files {
+export function journalled(
+  files: Files,
+  folders: ReturnType<typeof hostFolders>,
+  trueNowMs: () => number,
+): JournalledFiles {
   const journal = openSync(folders.journal, 'a');
-  const writeEvent = (event: DiskEvent): void =>
-    void writeSync(journal, `${JSON.stringify(event)}\n`);
-  const pathOf = (name: string): string => join(folders.files, name);
-  /** Hard-links a file that is about to disappear, so that a power failure can bring it back. */
-  const keepUntilFolderSync = (name: string): void => {
-    if (!existsSync(pathOf(name))) return;
-    const kept = join(folders.removed, `${statSync(pathOf(name)).ino}`);
-    if (!existsSync(kept)) linkSync(pathOf(name), kept);
-  };
+  const record = (event: DiskEvent): void =>
+    writeFileSync(journal, `${JSON.stringify({ ...event, atMs: trueNowMs() })}\n`);
+  // The previous process may have been killed in the middle of a line.
+  writeFileSync(journal, '\n');
+  record({ event: 'start', sizes: fileSizes(folders.files) });
   return {
     ...files,
-    async truncate(name, length) {
-      const cut = readFrom(pathOf(name), length);
-      const { ino } = statSync(pathOf(name));
-      writeEvent({ event: 'truncate', file: ino, length, cut: cut.toString('base64') });
-      await files.truncate(name, length);
+    append(name, bytes) {
+      record({ event: 'append', name, base64: Buffer.from(bytes).toString('base64') });
+      return files.append(name, bytes);
     },
-    async rename(from, to) {
-      keepUntilFolderSync(to);
-      await files.rename(from, to);
-      const { ino, size } = statSync(pathOf(to));
-      writeEvent({ event: 'rename', file: ino, length: size });
+    truncate(name, length) {
+      record({ event: 'truncate', name, length });
+      return files.truncate(name, length);
     },
-    async remove(name) {
-      keepUntilFolderSync(name);
-      await files.remove(name);
+    rename(name, to) {
+      record({ event: 'rename', name, to });
+      return files.rename(name, to);
+    },
+    remove(name) {
+      record({ event: 'remove', name });
+      return files.remove(name);
     },
     async syncFile(name) {
       await files.syncFile(name);
-      const { ino, size } = statSync(pathOf(name));
-      writeEvent({ event: 'sync', file: ino, length: size });
+      record({ event: 'sync', name });
     },
+    failSync: (name) => record({ event: 'failed-sync', name }),
     async syncFolder() {
       await files.syncFolder();
-      writeEvent({ event: 'sync-folder', files: fileNumbers(folders.files) });
-      // The removals are durable now, so the kept files are no longer needed.
-      for (const kept of readdirSync(folders.removed)) {
-        writeEvent({ event: 'forget', file: Number(kept) });
-        rmSync(join(folders.removed, kept));
-      }
+      record({ event: 'sync-folder' });
     },
   };
-}
-
-/** The bytes of the file from `start` on. */
-function readFrom(path: string, start: number): Buffer {
-  const file = openSync(path, 'r');
-  const bytes = Buffer.alloc(Math.max(0, fstatSync(file).size - start));
-  readSync(file, bytes, 0, bytes.length, start);
-  closeSync(file);
-  return bytes;
 }

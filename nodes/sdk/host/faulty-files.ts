@@ -4,17 +4,16 @@
  * has currently set. Each affected operation is recorded as a "hit", so that the controller can
  * tell whether a fault had an effect.
  */
-import { statSync, truncateSync } from 'node:fs';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Random } from '../../../src/core/random.ts';
 import type { DiskErrors } from '../../../src/core/seams/host-faults.ts';
 import type { Files } from '../files.ts';
+import type { JournalledFiles } from './disk-journal.ts';
 import { type HostFaults, type hostFolders, writeHit } from './host-faults.ts';
 
 /** `files` must be those of `folders.files`, and must be used one operation at a time. */
 export function faultyFiles(
-  files: Files,
+  files: JournalledFiles,
   folders: ReturnType<typeof hostFolders>,
   faults: () => HostFaults,
   random: Random,
@@ -25,8 +24,6 @@ export function faultyFiles(
    * so that a restarted process does not get the same error again.
    */
   let lastErrorNumber = faults().errors?.number;
-  /** Bytes appended to each file after its last sync. */
-  const unsynced = new Map<string, number>();
 
   /** Whether this operation must fail. If so, it uses up the error and records a hit. */
   const takeError = (operation: DiskErrors['of']): boolean => {
@@ -49,50 +46,30 @@ export function faultyFiles(
   return {
     ...files,
     async append(name, bytes) {
-      if (faults().isFull) {
+      if (faults().isFull && bytes.length > 0) {
         writeHit(folders.hits, 'full');
         throw new Error('ENOSPC: no space left on device, write');
       }
       const isTorn = takeError('write');
       const written = isTorn ? bytes.subarray(0, random.integer(0, bytes.length)) : bytes;
       await files.append(name, written);
-      unsynced.set(name, (unsynced.get(name) ?? 0) + written.length);
       if (isTorn) throw ioError('write');
     },
     async truncate(name, length) {
       if (takeError('write')) throw ioError('write');
       await files.truncate(name, length);
-      unsynced.delete(name);
-    },
-    async rename(from, to) {
-      await files.rename(from, to);
-      unsynced.set(to, unsynced.get(from) ?? 0);
-      unsynced.delete(from);
     },
     async syncFile(name) {
-      const isLost = takeError('sync');
-      const unsyncedBytes = unsynced.get(name) ?? 0;
-      if (isLost && unsyncedBytes > 0)
-        zeroEnd(join(folders.files, name), random.integer(1, unsyncedBytes));
-      await slowly(() => files.syncFile(name));
-      unsynced.delete(name);
-      if (isLost) throw ioError('sync');
+      if (!takeError('sync')) return slowly(() => files.syncFile(name));
+      await slowly(() => Promise.resolve());
+      files.failSync(name);
+      throw ioError('sync');
     },
     async syncFolder() {
       if (takeError('sync')) throw ioError('sync');
       await slowly(() => files.syncFolder());
     },
   };
-}
-
-/**
- * Overwrites the last `bytes` bytes of the file with zeros. That is what Linux leaves of pages that
- * it could not write, once they are evicted from its cache.
- */
-function zeroEnd(path: string, bytes: number): void {
-  const { size } = statSync(path);
-  truncateSync(path, size - bytes);
-  truncateSync(path, size);
 }
 
 const ioError = (operation: DiskErrors['of']): Error => new Error(`EIO: i/o error, ${operation}`);

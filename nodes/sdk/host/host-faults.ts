@@ -25,12 +25,10 @@ export interface HostFaults {
 export const hostFolders = (folder: string) => ({
   faults: join(folder, 'faults.jsonl'),
   files: join(folder, 'files'),
-  /** What became durable, and when; see `disk-journal.ts`. */
+  /** Every change and sync of the files; see `disk-journal.ts`. */
   journal: join(folder, 'journal.jsonl'),
   /** A line for each operation that a fault of the disk affected: `error`, `full` or `slow`. */
   hits: join(folder, 'hits.txt'),
-  /** Files that were removed or replaced, until the folder is synced. */
-  removed: join(folder, 'removed'),
 });
 
 /** Takes effect at the node's next use of its clocks or disk. */

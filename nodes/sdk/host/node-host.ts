@@ -33,7 +33,7 @@ export function faultyHost(folder: string, random: Random): NodeHost & AsyncDisp
   const faults = faultsIn(folders.faults);
   const clock = (): NodeClock => new NodeClock(faults().clock, trueNowMs);
   const opened = unorderedFiles(folders.files);
-  const files = journalled(opened, folders);
+  const files = journalled(opened, folders, trueNowMs);
   return {
     wallNow: () => clock().wallNow(),
     monotonicNow: () => clock().monotonicNow(),

@@ -15,7 +15,7 @@ export interface PowerLoss {
   readonly assumesSyncfs?: true;
   /** Present if a `sync` or `syncfs` by any program had made all data durable. */
   readonly sawSyncfs?: true;
-  /** The crash state that was made. The demo programs' disks have none of the fields from here. */
+  /** The crash state that was made. Older runs may have none of the fields from here. */
   readonly state?: string;
   readonly model?: LossModel;
   /** At most 100, among them one of each changed file if that is possible. */

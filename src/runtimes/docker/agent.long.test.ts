@@ -25,7 +25,7 @@ let stop: () => Promise<unknown>;
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'dsp-agent-'));
   const port = await freePort('127.0.0.1');
-  const faulty = { nodes: [n1, n2], seed: 's', disksIn: folder };
+  const faulty = { nodes: [n1, n2], seed: 's', diskModel: 'linux' as const, disksIn: folder };
   const config: AgentConfig = { host: '127.0.0.1', port, faulty };
   const running = execa(process.execPath, [program, JSON.stringify(config)], { reject: false });
   stop = () => {

@@ -7,21 +7,19 @@ import { environmentError } from '../../core/errors.ts';
 import { type Remote, remote } from '../../core/host/rpc.ts';
 import type { Link, NodeId } from '../../core/model/ids.ts';
 import type { Clocks, Disks } from '../../core/seams/host-faults.ts';
-import type { ClusterSpec, LinkProbe } from '../../core/seams/runtime.ts';
+import type { LinkProbe } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
-import type { Topology } from '../../core/model/topology.ts';
 import type { DatagramProxy } from '../../network/datagrams/proxy.ts';
 import type { RelayApi } from '../../network/relay/relay.ts';
 import { createTransport } from '../../network/links/transport.ts';
+import type { FaultyHosts } from '../host-faults.ts';
 
 /** The agent's configuration at its start, as JSON. */
 export interface AgentConfig {
   readonly host: string;
   readonly port: number;
   /** The nodes whose clocks and disks will have faults; each has its disk below `disksIn`. */
-  readonly faulty:
-    | (Pick<Topology, 'nodes'> & Pick<ClusterSpec, 'seed'> & { readonly disksIn: string })
-    | null;
+  readonly faulty: (FaultyHosts & { readonly disksIn: string }) | null;
 }
 
 /** Each service is served at `POST /NAME`. */

@@ -4,8 +4,8 @@
  *
  * A demo node reaches its clock and files through dsp's `Env` interface, which reads the active
  * faults from the node's disk. The agent writes them there, because it has the same view as the
- * nodes: the same kernel clock, and the same files with the same inode numbers, whichever user owns
- * them. None of that is certain on this host: Docker may run in a virtual machine, or map users.
+ * nodes: the same kernel clock, and the same files, whichever user owns them. None of that is
+ * certain on this host: Docker may run in a virtual machine, or map users.
  */
 import { causesOfDisk, type ExcusingCause } from '../../core/faults/excuses.ts';
 import type { NodeId } from '../../core/model/ids.ts';
@@ -44,7 +44,7 @@ export function containerFaults({ clocks, disks }: Agent): ContainerFaults {
         onDiskFreed(node);
         return disks.free(node);
       },
-      losePower: (node) => whileDead(node, () => disks.losePower(node)),
+      losePower: (node, state) => whileDead(node, () => disks.losePower(node, state)),
       damage: (node) => whileDead(node, () => disks.damage(node)),
       repair: (node) => whileDead(node, () => disks.repair(node)),
     }),

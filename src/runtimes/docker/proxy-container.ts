@@ -10,6 +10,7 @@
  * from inside.
  */
 import { readFileSync } from 'node:fs';
+import { diskModelOf } from '../../core/faults/disk-model.ts';
 import { clientsHost, type Link, linkName, type NodeId } from '../../core/model/ids.ts';
 import { environmentError } from '../../core/errors.ts';
 import { clientPortsOf, portsOfLink, roleAt, usesEnv } from '../../core/model/roles.ts';
@@ -171,7 +172,9 @@ function startAgent(run: DockerRun, { container }: RunningContainer): Promise<Ru
   // The agent injects clock and disk faults only into dsp's own demo nodes (`usesEnv`).
   const isFaulty = usesEnv(run.spec.system) && hasHostFaults(run.spec);
   const program = new URL(`./agent-main${ownExtension}`, import.meta.url);
-  const faulty = isFaulty ? { nodes, seed, disksIn: disksOfAgent } : null;
+  const faulty = isFaulty
+    ? { nodes, seed, diskModel: diskModelOf(run.spec.options), disksIn: disksOfAgent }
+    : null;
   const config: AgentConfig = { host: wildcardAddress, port: agentPort, faulty };
   return startContainer(run.docker, {
     ...sidecarSpec(run, 'agent'),

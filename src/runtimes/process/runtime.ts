@@ -9,6 +9,7 @@
 import { mkdirSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { diskModelOf } from '../../core/faults/disk-model.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import {
@@ -333,7 +334,10 @@ const startsServers = ({ system }: ClusterSpec): boolean =>
 
 const hostFaultsOfPrograms = (spec: ClusterSpec): HostFaultInjector | undefined =>
   usesEnv(spec.system) && hasHostFaults(spec)
-    ? injectHostFaults({ ...spec.topology, seed: spec.seed }, (node) => dataFolderOf(spec, node))
+    ? injectHostFaults(
+        { ...spec.topology, seed: spec.seed, diskModel: diskModelOf(spec.options) },
+        (node) => dataFolderOf(spec, node),
+      )
     : undefined;
 
 /** Empties the node's data folder, and returns whether it held any data. */

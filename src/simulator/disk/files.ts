@@ -7,6 +7,7 @@ import type { Files } from '../../../nodes/sdk/files.ts';
 import type { VirtualTime } from '../clock/virtual-time.ts';
 import type { NodeProcess } from '../process/node-process.ts';
 import type { SimulatedDisk } from '../../runtimes/disks/model/disk.ts';
+import { FlatFolder } from '../../runtimes/disks/model/flat-folder.ts';
 
 /** Duration of an operation that does not wait for the disk itself. */
 const cachedMs = 0.02;
@@ -17,6 +18,7 @@ export function simulatedFiles(
   process: NodeProcess,
   time: VirtualTime,
 ): Files {
+  const folder = new FlatFolder(disk);
   /** The virtual time at which the last queued operation ends. */
   let freeAtMs = 0;
   /** Runs the operation `durationMs` after the end of those that were queued before it. */
@@ -34,14 +36,14 @@ export function simulatedFiles(
       );
     });
   return {
-    read: (name) => enqueue(cachedMs, () => disk.read(name)),
-    append: (name, bytes) => enqueue(cachedMs, () => disk.append(name, bytes)),
-    truncate: (name, length) => enqueue(cachedMs, () => disk.truncate(name, length)),
-    rename: (from, to) => enqueue(cachedMs, () => disk.rename(from, to)),
-    remove: (name) => enqueue(cachedMs, () => disk.remove(name)),
-    list: () => enqueue(cachedMs, () => disk.list()),
+    read: (name) => enqueue(cachedMs, () => folder.read(name)),
+    append: (name, bytes) => enqueue(cachedMs, () => folder.append(name, bytes)),
+    truncate: (name, length) => enqueue(cachedMs, () => folder.truncate(name, length)),
+    rename: (from, to) => enqueue(cachedMs, () => folder.rename(from, to)),
+    remove: (name) => enqueue(cachedMs, () => folder.remove(name)),
+    list: () => enqueue(cachedMs, () => folder.list()),
     // `beginSync` returns how long the sync takes.
-    syncFile: (name) => enqueue(disk.beginSync(), () => disk.syncFile(name)),
-    syncFolder: () => enqueue(disk.beginSync(), () => disk.syncFolder()),
+    syncFile: (name) => enqueue(disk.beginSync(), () => folder.syncFile(name)),
+    syncFolder: () => enqueue(disk.beginSync(), () => folder.syncFolder()),
   };
 }

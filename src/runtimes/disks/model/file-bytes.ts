@@ -1,5 +1,10 @@
 /** The storage for the current content of a simulated file. The default keeps it in memory. */
 
+/** The smallest unit that disks write as a whole. */
+export const sectorBytes = 512;
+
+export const pageBytes = 4096;
+
 /** Includes `start` and excludes `end`. */
 export type ByteRange = readonly [start: number, end: number];
 

@@ -1,12 +1,12 @@
 /** What a power failure leaves of the files and folders of a program that uses `node:fs`. */
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../../core/random.ts';
-import { SimulatedDisk } from './disk.ts';
 import type { FileInode, FolderInode } from './inodes.ts';
+import { programDisk } from './program-disk.ts';
 
 /** A disk with a folder, and functions that work on files in it by their names. */
 function diskWithFolder() {
-  const disk = new SimulatedDisk(0.3);
+  const disk = programDisk('linux', 0.3, () => 0);
   const { tree } = disk;
   tree.provideFolder('/data', 0, false);
   const folder = tree.child(tree.root, 'data') as FolderInode;
@@ -88,15 +88,14 @@ describe('a power failure', () => {
     expect(remainders(replace, look)).toEqual(['f=new', 'f=old', 'f=old,new=new']);
   });
 
-  test('leaves the beginning of a file that was written again without a sync, or the old one', () => {
+  test('may leave a file that was written again without a sync empty, zeroed or old', () => {
     const rewrite: Prepared = (disk) => {
       withSyncedFile(disk);
       disk.truncate('f', 0);
       disk.write('f', 0, 'new');
     };
     const left = remainders(rewrite, (disk) => disk.text('f')!);
-    expect(left.filter((text) => !text.endsWith('\0'))).toEqual(['', 'n', 'ne', 'new', 'old']);
-    expect(left).toContain('n\0\0');
+    expect(left).toEqual(['', '\0\0\0', 'new', 'old']);
   });
 
   test('brings back whole sectors that were overwritten, each by itself', () => {
@@ -104,7 +103,7 @@ describe('a power failure', () => {
       disk.create('f', 'a'.repeat(1024));
       disk.sync('f');
       disk.syncFolder();
-      disk.write('f', 500, 'b'.repeat(24));
+      disk.write('f', 0, 'b'.repeat(1024));
     };
     const look = (disk: ReturnType<typeof diskWithFolder>) => disk.text('f')!.slice(500, 524);
     const a = 'a'.repeat(12);

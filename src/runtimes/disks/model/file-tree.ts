@@ -1,9 +1,6 @@
-/** The folders and files of a simulated host, for programs that use `node:fs`. */
-import assert from 'node:assert';
+/** The folders and files of a simulated disk. */
 import { constants } from 'node:fs';
 import { join } from 'node:path';
-import type { Random } from '../../../core/random.ts';
-import { ByteTornFile, type FileLoss } from './byte-torn-file.ts';
 import { BytesInMemory, type FileBytes } from './file-bytes.ts';
 import type { SimulatedFile } from './file.ts';
 import {
@@ -15,8 +12,8 @@ import {
   newFolder,
 } from './inodes.ts';
 import { CachedFile } from './linux/cached-file.ts';
-import { MetadataJournal } from './linux/metadata-journal.ts';
-import { type NameChange, NameJournal } from './name-journal.ts';
+import type { MetadataJournal } from './linux/metadata-journal.ts';
+import type { NameChange } from './name-change.ts';
 import { realInode, realNames } from './real-files.ts';
 
 export class FileTree {
@@ -27,16 +24,15 @@ export class FileTree {
   /** This host's mount points in shared folders, which the other hosts must not see. */
   readonly #mounts = new Map<FolderInode, Map<string, Inode>>();
   /** The changes of names that are not durable yet. */
-  readonly journal: NameJournal | MetadataJournal;
+  readonly journal: MetadataJournal;
   readonly #bytesOf: ((inode: number) => FileBytes) | undefined;
 
   /**
    * By default, the tree is an overlay on the real file system of this host. With `bytesOf`, which
-   * supplies the storage for each new file, the tree starts empty. With `journal`, its files behave
-   * as on Linux.
+   * supplies the storage for each new file, the tree starts empty.
    */
-  constructor(bytesOf?: (inode: number) => FileBytes, journal?: MetadataJournal) {
-    this.journal = journal ?? new NameJournal();
+  constructor(journal: MetadataJournal, bytesOf?: (inode: number) => FileBytes) {
+    this.journal = journal;
     this.#bytesOf = bytesOf;
     const real = bytesOf === undefined ? '/' : undefined;
     this.root = newFolder(1, attributesAt(0, 0o040_755), real);
@@ -47,20 +43,13 @@ export class FileTree {
     const number = (this.#lastInodeNumber += 1);
     const type = (mode & constants.S_IFMT) === 0 ? constants.S_IFREG : 0;
     const bytes = this.#bytesOf?.(number) ?? new BytesInMemory();
-    return newFile(number, attributesAt(nowMs, type | mode), this.#fileOver(bytes));
-  }
-
-  #fileOver(bytes: FileBytes): SimulatedFile {
-    const { journal } = this;
-    return journal instanceof MetadataJournal
-      ? new CachedFile(bytes, journal)
-      : new ByteTornFile(bytes);
+    return newFile(number, attributesAt(nowMs, type | mode), new CachedFile(bytes, this.journal));
   }
 
   #durableFile(content: Uint8Array): SimulatedFile {
     const bytes = new BytesInMemory();
     bytes.write(0, content);
-    const file = this.#fileOver(bytes);
+    const file = new CachedFile(bytes, this.journal);
     file.sync();
     return file;
   }
@@ -153,20 +142,6 @@ export class FileTree {
   /** Whether the inode has a name, or may get one again in a power failure. */
   isNeeded(inode: Inode): boolean {
     return inode.links > 0 || this.journal.mayRestore(inode);
-  }
-
-  /**
-   * Undoes unsynced names and data at random. With `zeros`, lost bytes at the end of a file may
-   * remain as zeros. A tree with a `MetadataJournal` needs `failPower` instead.
-   */
-  losePower(random: Random, zeros: boolean): Map<SimulatedFile, FileLoss> {
-    assert(this.journal instanceof NameJournal);
-    this.journal.losePower(random);
-    const losses = new Map<SimulatedFile, FileLoss>();
-    for (const file of this.files().values())
-      if (file instanceof ByteTornFile && !file.isSynced)
-        losses.set(file, file.losePower(random, { kept: file.intactLength, zeros }));
-    return losses;
   }
 
   /** The unshared files that programs have opened, by path. A hard-linked file appears once. */

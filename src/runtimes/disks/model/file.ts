@@ -1,11 +1,9 @@
 /**
  * One file of a simulated disk: its bytes, and the bits that a fault has flipped, so that they can
- * be repaired. What survives a power failure is up to the subclass: `CachedFile` behaves as on
- * Linux, and `ByteTornFile` is harsher.
+ * be repaired. The subclass `CachedFile` tracks what survives a power failure.
  */
 import type { Random } from '../../../core/random.ts';
-import type { ByteRange, FileBytes } from './file-bytes.ts';
-import { sectorBytes } from './overwritten-sectors.ts';
+import { type ByteRange, type FileBytes, sectorBytes } from './file-bytes.ts';
 
 export abstract class SimulatedFile {
   protected readonly bytes: FileBytes;
@@ -45,13 +43,13 @@ export abstract class SimulatedFile {
   abstract renamed(): void;
 
   /** Called when the file is renamed over another, with the position of that in the journal. */
-  replacedAnother?(order: number): void;
+  abstract replacedAnother(order: number): void;
 
   /** Applies the part of a failed write that still takes effect. */
   abstract failWrite(position: number, bytes: Uint8Array, random: Random): void;
 
   /** Loses unsynced data in a way that the next sync does not report. */
-  abstract failSync(random: Random): void;
+  abstract failSync(): void;
 
   get size(): number {
     return this.bytes.length;

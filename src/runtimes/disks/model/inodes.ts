@@ -1,5 +1,4 @@
 /** The inodes of a `FileTree`: its files and folders, independent of their names. */
-import { ByteTornFile } from './byte-torn-file.ts';
 import type { SimulatedFile } from './file.ts';
 
 /** What `stat` reports, besides the size. */
@@ -47,11 +46,7 @@ export interface FileInode extends InodeBase {
 
 export type Inode = FileInode | FolderInode;
 
-export function newFile(
-  number: number,
-  attributes: Attributes,
-  file: SimulatedFile = new ByteTornFile(),
-): FileInode {
+export function newFile(number: number, attributes: Attributes, file: SimulatedFile): FileInode {
   return {
     kind: 'file',
     number,

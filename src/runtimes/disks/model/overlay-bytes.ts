@@ -1,8 +1,7 @@
 /** Changes to the content of a file that leave the file itself as it is. */
 import { BlockSet } from './block-set.ts';
-import type { ByteRange, FileBytes } from './file-bytes.ts';
+import { type ByteRange, type FileBytes, pageBytes } from './file-bytes.ts';
 import { roundDown } from './linux/ranges.ts';
-import { pageBytes } from './unwritten-pages.ts';
 
 /** Valid until `base` changes. */
 export class OverlayBytes implements FileBytes {

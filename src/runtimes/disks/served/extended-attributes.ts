@@ -3,8 +3,9 @@
  * with the names. So each is stored as a name in a hidden folder of its inode, and a power failure
  * treats it like any other name.
  */
-import { type FileInode, type Inode, newFile } from '../model/inodes.ts';
-import { MetadataJournal, nameChangesOf } from '../model/linux/metadata-journal.ts';
+import { detachedFile } from '../model/detached-file.ts';
+import type { FileInode, Inode } from '../model/inodes.ts';
+import { nameChangesOf } from '../model/linux/metadata-journal.ts';
 import type { Volume } from './volume.ts';
 
 /** Leaves out `system.`: the disk would store access control lists without enforcing them. */
@@ -27,14 +28,14 @@ export function setXattr(volume: Volume, inode: Inode, name: string, value?: Uin
 
 /** Completes an `fsync` of the inode. In the POSIX model, a commit alone makes no name durable. */
 export function syncXattrs({ disk: { tree } }: Volume, { xattrs }: Inode): void {
-  if (xattrs === undefined || !(tree.journal instanceof MetadataJournal)) return;
+  if (xattrs === undefined) return;
   const unsynced = tree.journal.entries.flatMap(nameChangesOf);
   if (unsynced.some(({ folder }) => folder === xattrs)) tree.syncFolder(xattrs);
 }
 
 /** A file in memory. The kernel never sees it, so it needs no inode number. */
 function holderOf({ attributes }: Inode, value: Uint8Array): FileInode {
-  const holder = newFile(0, { ...attributes });
+  const holder = detachedFile(0, { ...attributes });
   holder.content().append(value);
   return holder;
 }

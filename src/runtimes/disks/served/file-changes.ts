@@ -4,7 +4,7 @@
  * (`volume.transaction`), which decides what a later sync makes durable.
  */
 import type { FileInode } from '../model/inodes.ts';
-import { sectorBytes } from '../model/overwritten-sectors.ts';
+import { sectorBytes } from '../model/file-bytes.ts';
 import { blockBytes } from './file-space.ts';
 import type { Volume } from './volume.ts';
 

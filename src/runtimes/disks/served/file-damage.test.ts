@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../../core/random.ts';
+import { detachedJournal } from '../model/detached-file.ts';
 import { BytesInMemory } from '../model/file-bytes.ts';
 import { FileTree } from '../model/file-tree.ts';
 import { FileDamage } from './file-damage.ts';
 
 /** A disk with a large file of data, a tiny one, and a larger one that has only zeros. */
 function disk() {
-  const tree = new FileTree(() => new BytesInMemory());
+  const tree = new FileTree(detachedJournal(), () => new BytesInMemory());
   const contents = {
     data: Buffer.alloc(50_000, 1),
     lock: Buffer.alloc(10, 1),

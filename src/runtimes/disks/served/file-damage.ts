@@ -9,7 +9,7 @@ import type { Random } from '../../../core/random.ts';
 import type { DamageRequest } from '../../../core/seams/host-faults.ts';
 import type { FileTree } from '../model/file-tree.ts';
 import type { SimulatedFile } from '../model/file.ts';
-import { sectorBytes } from '../model/overwritten-sectors.ts';
+import { sectorBytes } from '../model/file-bytes.ts';
 
 /** Enough to find 100 kB of data in two preallocated files of 64 MB. */
 const attemptsMax = 20_000;

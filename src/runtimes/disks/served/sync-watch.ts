@@ -6,7 +6,8 @@
  */
 import { join } from 'node:path';
 import type { PowerLoss } from '../../../core/faults/power-loss.ts';
-import { type FileInode, newFile } from '../model/inodes.ts';
+import { detachedFile } from '../model/detached-file.ts';
+import type { FileInode } from '../model/inodes.ts';
 import { holdPage, type PageHolder } from './page-holder.ts';
 
 /**
@@ -143,7 +144,7 @@ export class SyncWatch {
 
   #newMarker(): Marker {
     const times = { accessedMs: 0, modifiedMs: 0, changedMs: 0, bornMs: 0 };
-    const inode = newFile(numberFirst - this.#markersCreated, {
+    const inode = detachedFile(numberFirst - this.#markersCreated, {
       ...times,
       mode: 0o100_600,
       uid: 0,

@@ -17,7 +17,7 @@ import type { CachedFile } from '../model/linux/cached-file.ts';
 import { crashStatesOf } from '../model/linux/crash-states.ts';
 import { MetadataJournal, type WriteOrder } from '../model/linux/metadata-journal.ts';
 import { TreePaths } from '../model/linux/tree-paths.ts';
-import type { NameChange } from '../model/name-journal.ts';
+import type { NameChange } from '../model/name-change.ts';
 import { FileSpace } from './file-space.ts';
 import { FileStore, StoredBytes } from './file-store.ts';
 import { OperationError } from './fuse/protocol.ts';
@@ -45,7 +45,7 @@ export class Volume {
     const guarantees = model === 'posix' ? 'posix' : 'linux';
     this.writeOrder = model === 'ordered' ? 'in-order' : 'any-order';
     this.#journal = new MetadataJournal(() => performance.now(), guarantees, this.writeOrder);
-    const tree = new FileTree((inode) => new StoredBytes(this.store, inode), this.#journal);
+    const tree = new FileTree(this.#journal, (inode) => new StoredBytes(this.store, inode));
     this.disk = new SimulatedDisk(0, tree);
   }
 
@@ -93,7 +93,7 @@ export class Volume {
     const file = this.contentOf(inode);
     this.disk.sync({
       sync: () => file.sync(range),
-      failSync: (random) => file.failSync(random, range),
+      failSync: () => file.failSync(range),
     });
     this.#spaces.get(inode)?.sync();
     if (this.transaction.sync(inode, isDataOnly)) this.commit();
@@ -123,7 +123,7 @@ export class Volume {
 
   /** The disk must not be mounted. */
   losePower(random: Random, state?: string): PowerLoss {
-    const { loss } = this.disk.losePower(random, state);
+    const loss = this.disk.losePower(random, state);
     this.#paths = undefined;
     for (const [inode, space] of this.#spaces) {
       if (inode.links === 0) this.#spaces.delete(inode);

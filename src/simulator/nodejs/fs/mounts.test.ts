@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../../core/random.ts';
 import type { HostMount } from '../../../core/seams/role.ts';
+import { detachedJournal } from '../../../runtimes/disks/model/detached-file.ts';
 import { FileTree } from '../../../runtimes/disks/model/file-tree.ts';
+import { failPower } from '../../../runtimes/disks/model/linux/power-failure.ts';
 import { mountAll, sharedFiles } from './mounts.ts';
 import { pathResolverFor } from './path-resolver.ts';
 
@@ -14,7 +16,7 @@ const call = { syscall: 'open' };
 function cluster() {
   const shared = sharedFiles([mounts, mounts]);
   return () => {
-    const tree = new FileTree();
+    const tree = new FileTree(detachedJournal());
     tree.provideFolder('/disk', 0, true);
     mountAll(tree, mounts, '/disk', 0, shared);
     const find = (path: string) => pathResolverFor(tree, () => '/').find(path, call);
@@ -45,7 +47,7 @@ test('a shared volume survives the power failure and the new disk of a node', ()
   const { tree, write } = node();
   for (let index = 0; index < 10; index++) {
     write(`/shared/${index}`);
-    tree.losePower(seededRandom(String(index)), true);
+    failPower(tree, seededRandom(String(index)));
     expect(node().find(`/shared/${index}`).inode).toMatchObject({ size: 100 });
   }
 });

@@ -7,6 +7,7 @@
 import { basename, dirname } from 'node:path';
 import { isWithin } from '../../../core/host/paths.ts';
 import type { HostMount } from '../../../core/seams/role.ts';
+import { detachedJournal } from '../../../runtimes/disks/model/detached-file.ts';
 import { FileTree } from '../../../runtimes/disks/model/file-tree.ts';
 import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
 import { pathResolverFor } from './path-resolver.ts';
@@ -31,7 +32,7 @@ export type SharedFiles = (mount: HostMount, tree: FileTree, nowMs: number) => I
  * of each node.
  */
 export function sharedFiles(byNode: readonly (readonly HostMount[])[]): SharedFiles {
-  const sharedTree = new FileTree();
+  const sharedTree = new FileTree(detachedJournal());
   sharedTree.root.isShared = true;
   sharedTree.numberFrom(inodesPerRange);
   const places = pathResolverFor(sharedTree, () => '/');

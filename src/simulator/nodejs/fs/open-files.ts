@@ -110,8 +110,7 @@ export class OpenFiles {
       inode.kind === 'file' ? disk.sync(inode.content()) : disk.syncNames(inode),
     );
     // The name may still be lost, but then the loss is reported as one that only POSIX allows.
-    const { journal } = disk.tree;
-    if (syscall === 'fsync' && 'commitIfNamed' in journal) journal.commitIfNamed(inode);
+    if (syscall === 'fsync') disk.tree.journal.commitIfNamed(inode);
   }
 
   *resize(fd: unknown, length: number): FsOperation<void> {

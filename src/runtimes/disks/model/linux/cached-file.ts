@@ -4,12 +4,10 @@
  * failure can make of that.
  */
 import type { Random } from '../../../../core/random.ts';
-import type { ByteRange, FileBytes } from '../file-bytes.ts';
+import { type ByteRange, type FileBytes, pageBytes, sectorBytes } from '../file-bytes.ts';
 import { SimulatedFile } from '../file.ts';
 import { OverlayBytes } from '../overlay-bytes.ts';
-import { sectorBytes } from '../overwritten-sectors.ts';
 import { SettledLength } from '../settled-length.ts';
-import { pageBytes } from '../unwritten-pages.ts';
 import { DirtyPages } from './dirty-pages.ts';
 import type { FileOutcome, UnsyncedFile } from './file-outcomes.ts';
 import type { LostRange } from './lost-ranges.ts';
@@ -252,7 +250,7 @@ export class CachedFile extends SimulatedFile {
   }
 
   /** No page is written. They stay readable until they are evicted, or the power fails. */
-  failSync(_random?: Random, range: ByteRange = wholeFile): void {
+  failSync(range: ByteRange = wholeFile): void {
     for (const page of this.#pages.dirtyIn(range)) {
       this.#pages.dirty.delete(page.start);
       this.#pages.failed.set(page.start, page);
@@ -271,7 +269,7 @@ export class CachedFile extends SimulatedFile {
     if (this.isSynced) this.#settled.complete(this.size);
   }
 
-  override replacedAnother(order: number): void {
+  replacedAnother(order: number): void {
     if (this.hasUnsyncedData)
       this.#flushed = { ...this.#flushed, byExt4: { order, size: this.size } };
   }

@@ -6,9 +6,7 @@
  * appends or holes.
  */
 import { BlockSet } from '../block-set.ts';
-import type { ByteRange, FileBytes } from '../file-bytes.ts';
-import { sectorBytes } from '../overwritten-sectors.ts';
-import { pageBytes } from '../unwritten-pages.ts';
+import { type ByteRange, type FileBytes, pageBytes, sectorBytes } from '../file-bytes.ts';
 import type { Stamp } from './metadata-journal.ts';
 import { roundDown, roundUp, wholeFile } from './ranges.ts';
 

@@ -5,9 +5,8 @@
  * The size is one that the file has had, or a page boundary. Below it, each sector has a content
  * that it has had since the last sync.
  */
-import type { ByteRange } from '../file-bytes.ts';
+import { type ByteRange, pageBytes } from '../file-bytes.ts';
 import type { Random } from '../../../../core/random.ts';
-import { pageBytes } from '../unwritten-pages.ts';
 import { atomicPartsOf, type DirtyPage, type DirtyPages } from './dirty-pages.ts';
 import { intersects, roundDown, roundUp, wholeFile } from './ranges.ts';
 import type { RecentWrite } from './recent-writes.ts';

@@ -24,7 +24,7 @@ export class LinuxDisk {
     writeOrder?: WriteOrder,
   ) {
     this.journal = new MetadataJournal(() => this.nowMs, guarantees, writeOrder);
-    this.tree = new FileTree(() => new BytesInMemory(), this.journal);
+    this.tree = new FileTree(this.journal, () => new BytesInMemory());
     for (const [path, text] of Object.entries(files)) this.write(path, text);
     this.tree.settle();
   }

@@ -2,7 +2,7 @@
 import type { DiskChange, LossModel, PowerLoss } from '../../../../core/faults/power-loss.ts';
 import type { SimulatedFile } from '../file.ts';
 import type { Inode } from '../inodes.ts';
-import { nameChanges } from '../name-changes.ts';
+import { lostNames } from './lost-names.ts';
 import type { FileSystem } from './file-systems.ts';
 import { type LostRange, mergeRanges } from './lost-ranges.ts';
 import type { NamesEntry } from './metadata-journal.ts';
@@ -69,7 +69,7 @@ export class LossReport {
     );
     return {
       bytesLost: this.#bytesLost(),
-      ...nameChanges(byPath(this.#before), byPath(this.#after)),
+      ...lostNames(byPath(this.#before), byPath(this.#after)),
       state,
       model: all.length === 0 ? 'both' : modelOf(possibleOn),
       changes: all.filter((change) => listed.has(change)),

@@ -1,6 +1,6 @@
 /** The parts of one file that a power failure has changed. */
 import type { RangeChangeKind } from '../../../../core/faults/power-loss.ts';
-import { sectorBytes } from '../overwritten-sectors.ts';
+import { sectorBytes } from '../file-bytes.ts';
 
 export interface LostRange {
   readonly kind: RangeChangeKind;

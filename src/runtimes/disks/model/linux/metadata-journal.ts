@@ -6,7 +6,7 @@
  */
 import type { SimulatedFile } from '../file.ts';
 import type { FolderInode, Inode } from '../inodes.ts';
-import { applyNameChanges, leftAfterSync, type NameChange } from '../name-journal.ts';
+import { applyNameChanges, leftAfterSync, type NameChange } from '../name-change.ts';
 import type { LostRange } from './lost-ranges.ts';
 
 /** When something changed. `order` counts the writes and journal entries of the whole disk. */
@@ -79,7 +79,7 @@ export class MetadataJournal {
   change(changes: readonly NameChange[]): void {
     const stamp = this.stamp();
     for (const { folder, name, inode } of changes)
-      if (folder.entries.get(name) !== undefined) contentOf(inode)?.replacedAnother?.(stamp.order);
+      if (folder.entries.get(name) !== undefined) contentOf(inode)?.replacedAnother(stamp.order);
     const undo = applyNameChanges(changes);
     // One host's power failure does not affect a shared folder.
     if (!changes.some(({ folder }) => folder.isShared))
@@ -118,7 +118,8 @@ export class MetadataJournal {
   /** Makes the size and the blocks of the file durable. */
   syncLayout(file: SimulatedFile): void {
     this.commit();
-    this.#keep(this.#entries.filter((entry) => entry.kind === 'names' || entry.file !== file));
+    if (this.hasLayoutOf(file))
+      this.#keep(this.#entries.filter((entry) => entry.kind === 'names' || entry.file !== file));
   }
 
   /** Whether a power failure may undo a change of the file's size or blocks. */

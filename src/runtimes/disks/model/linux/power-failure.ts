@@ -1,25 +1,24 @@
-/** Applies a power failure to a tree that behaves as on Linux: first the journal, then the data. */
-import assert from 'node:assert';
+/** Applies a power failure to a tree: first the journal, then the data. */
 import { randomState } from '../../../../core/faults/crash-state.ts';
 import type { PowerLoss } from '../../../../core/faults/power-loss.ts';
 import type { Random } from '../../../../core/random.ts';
 import type { FileTree } from '../file-tree.ts';
 import type { SimulatedFile } from '../file.ts';
-import { applyNameChanges, type NameChange } from '../name-journal.ts';
+import { applyNameChanges, type NameChange } from '../name-change.ts';
 import type { OverlayBytes } from '../overlay-bytes.ts';
 import type { CachedFile } from './cached-file.ts';
 import { crashStatesOf } from './crash-states.ts';
 import { LossReport } from './loss-report.ts';
-import { MetadataJournal } from './metadata-journal.ts';
+import type { MetadataJournal } from './metadata-journal.ts';
 import { outcomesOf, randomRecipe, recipeNamed, type Recipe } from './recipes.ts';
 import { TreePaths } from './tree-paths.ts';
 
 /** Makes the wanted state, or the nearest that is on offer. Without one, it draws the outcome. */
 export function failPower(tree: FileTree, random: Random, wanted: string = randomState): PowerLoss {
   const recipeOf = (state: string): Recipe =>
-    state === randomState ? randomRecipe(random, journalOf(tree)) : recipeNamed(state);
+    state === randomState ? randomRecipe(random, tree.journal) : recipeNamed(state);
   const { loss } = applyFailure(tree, wanted, recipeOf, (file) => file);
-  journalOf(tree).syncAll();
+  tree.journal.syncAll();
   tree.settle();
   return loss;
 }
@@ -60,11 +59,6 @@ const withLargeFilesWhole = (recipe: Recipe): Recipe => ({
     ),
 });
 
-function journalOf({ journal }: FileTree): MetadataJournal {
-  assert(journal instanceof MetadataJournal);
-  return journal;
-}
-
 /** `targetOf` returns the file that suffers the loss in place of one of the tree. */
 function applyFailure(
   tree: FileTree,
@@ -72,7 +66,7 @@ function applyFailure(
   recipeOf: (state: string) => Recipe,
   targetOf: (file: CachedFile, pagesEnd: number) => CachedFile,
 ): { readonly loss: PowerLoss; readonly redo: readonly NameChange[] } {
-  const journal = journalOf(tree);
+  const { journal } = tree;
   const before = new TreePaths(tree);
   const state = wanted === randomState ? wanted : nearestState(wanted, journal, before);
   const recipe = recipeOf(state);

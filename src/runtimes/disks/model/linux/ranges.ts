@@ -1,6 +1,5 @@
 /** Byte ranges of files, and their pages. */
-import type { ByteRange } from '../file-bytes.ts';
-import { pageBytes } from '../unwritten-pages.ts';
+import { type ByteRange, pageBytes } from '../file-bytes.ts';
 
 export const wholeFile: ByteRange = [0, Infinity];
 

@@ -1,6 +1,5 @@
 /** The last unsynced writes to a file, so that a power failure can stop between or inside them. */
-import type { ByteRange } from '../file-bytes.ts';
-import { sectorBytes } from '../overwritten-sectors.ts';
+import { type ByteRange, sectorBytes } from '../file-bytes.ts';
 import type { Stamp } from './metadata-journal.ts';
 import { roundDown, roundUp } from './ranges.ts';
 
@@ -50,6 +49,7 @@ export class RecentWrites {
 
 /** Leaves out the unchanged sectors at both ends: a tear there would not show. */
 function changedRange(position: number, replaced: Uint8Array, bytes: Uint8Array): ByteRange {
+  if (replaced.length === 0) return [position, position + bytes.length];
   const isSame = (from: number, to: number): boolean =>
     Buffer.compare(
       replaced.subarray(from - position, to - position),

@@ -25,7 +25,7 @@ import {
   nameChangesOf,
   type WriteOrder,
 } from './metadata-journal.ts';
-import type { NameChange } from '../name-journal.ts';
+import type { NameChange } from '../name-change.ts';
 import { asPrefix } from './write-order.ts';
 
 export interface DirtyFile extends UnsyncedFile {

@@ -1,6 +1,5 @@
 /** Puts older content back into a file, and records where that makes a difference. */
-import type { ByteRange, FileBytes } from '../file-bytes.ts';
-import { pageBytes } from '../unwritten-pages.ts';
+import { type ByteRange, type FileBytes, pageBytes } from '../file-bytes.ts';
 import type { DirtyPage } from './dirty-pages.ts';
 import type { FileOutcome, UnsyncedFile } from './file-outcomes.ts';
 import type { LostRange } from './lost-ranges.ts';

@@ -3,7 +3,7 @@ import { filePatternOf } from '../../../../core/faults/file-pattern.ts';
 import type { FileTree } from '../file-tree.ts';
 import type { SimulatedFile } from '../file.ts';
 import type { FolderInode } from '../inodes.ts';
-import type { NameChange } from '../name-journal.ts';
+import type { NameChange } from '../name-change.ts';
 import { CachedFile } from './cached-file.ts';
 import type { DirtyFile } from './recipes.ts';
 

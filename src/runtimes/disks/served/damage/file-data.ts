@@ -1,7 +1,7 @@
 /** Chooses where to damage one file. */
 import type { Random } from '../../../../core/random.ts';
 import type { SimulatedFile } from '../../model/file.ts';
-import { sectorBytes } from '../../model/overwritten-sectors.ts';
+import { sectorBytes } from '../../model/file-bytes.ts';
 import { type DataChunks, dataChunksOf } from './data-chunks.ts';
 
 export class FileData {

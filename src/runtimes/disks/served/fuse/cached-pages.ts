@@ -9,7 +9,7 @@
 import { write } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Inode } from '../../model/inodes.ts';
-import { pageBytes } from '../../model/unwritten-pages.ts';
+import { pageBytes } from '../../model/file-bytes.ts';
 import { BlockSet } from '../../model/block-set.ts';
 import type { Volume } from '../volume.ts';
 import { decodeChanges } from './attributes.ts';

@@ -1,6 +1,6 @@
 /** Requests and replies as the kernel's `linux/fuse.h` lays them out, written down in bytes. */
 import { describe, expect, test } from 'vitest';
-import { newFile } from '../../model/inodes.ts';
+import { detachedFile } from '../../model/detached-file.ts';
 import { attributesReply, decodeChanges, entryReply } from './attributes.ts';
 import { decodeRequest, encodeReply } from './protocol.ts';
 
@@ -40,7 +40,7 @@ test('the reply to the largest read is complete', () => {
 
 describe('attributes', () => {
   const times = { accessedMs: 1500, modifiedMs: 2000.5, changedMs: -1, bornMs: 0 };
-  const inode = newFile(9, { mode: 0o100_644, uid: 1, gid: 2, ...times });
+  const inode = detachedFile(9, { mode: 0o100_644, uid: 1, gid: 2, ...times });
 
   test('are at the right offsets in a reply', () => {
     const attributes = bytes(

@@ -1,9 +1,4 @@
-/**
- * An undo log of the unsynced changes to folder entries (creations, renames and removals). A power
- * failure undoes a random number of the most recent changes, each atomically, as a journaling file
- * system does.
- */
-import type { Random } from '../../../core/random.ts';
+/** Changes to the entries of folders: creations, renames and removals. */
 import type { FolderInode, Inode } from './inodes.ts';
 
 /** Points a name in a folder at an inode, or removes the name if `inode` is undefined. */
@@ -11,49 +6,6 @@ export interface NameChange {
   readonly folder: FolderInode;
   readonly name: string;
   readonly inode: Inode | undefined;
-}
-
-/**
- * Older changes count as synced, because file systems commit their journal every few seconds. This
- * also limits how many removed files are kept.
- */
-const unsyncedMax = 32;
-
-export class NameJournal {
-  /** The undo record of each unsynced change, oldest first. */
-  #unsynced: (readonly NameChange[])[] = [];
-
-  /** Applies these changes as one atomic step. */
-  change(changes: readonly NameChange[]): void {
-    const undo = applyNameChanges(changes);
-    // One host's power failure does not affect a shared folder, so its changes need no undo record.
-    if (changes.some(({ folder }) => folder.isShared)) return;
-    this.#unsynced.push(undo);
-    if (this.#unsynced.length > unsyncedMax) this.#unsynced.shift();
-  }
-
-  /** Makes the folder's names durable. */
-  sync(folder: FolderInode): void {
-    this.#unsynced = leftAfterSync(folder, this.#unsynced, (changes) => changes);
-  }
-
-  /** Makes all names durable. */
-  syncAll(): void {
-    this.#unsynced = [];
-  }
-
-  /** Whether a power failure may give the inode a name again. */
-  mayRestore(inode: Inode): boolean {
-    return this.#unsynced.some((undo) => undo.some((each) => each.inode === inode));
-  }
-
-  losePower(random: Random): void {
-    if (this.#unsynced.length === 0) return;
-    const keptCount = random.integer(0, this.#unsynced.length);
-    for (const undo of this.#unsynced.slice(keptCount).toReversed())
-      for (const each of undo) apply(each);
-    this.#unsynced = [];
-  }
 }
 
 /** Returns the changes that undo these. */

@@ -1,12 +1,12 @@
 /** Lists the files that a power failure removed or brought back. */
 import { basename } from 'node:path';
-import type { PowerLoss } from '../../../core/faults/power-loss.ts';
+import type { PowerLoss } from '../../../../core/faults/power-loss.ts';
 
 /** Limits the lists, because a lost folder may contain any number of files. */
 const namesMax = 100;
 
 /** Compares the files by their paths, before and after. */
-export function nameChanges<File>(
+export function lostNames<File>(
   before: ReadonlyMap<string, File>,
   after: ReadonlyMap<string, File>,
 ): Omit<PowerLoss, 'bytesLost'> {
