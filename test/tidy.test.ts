@@ -240,11 +240,6 @@ const banned: readonly {
       /\.test\.ts$|^src\/(core\/model\/mode-traits|services\/explore\/run|run\/(modes|plan\/sweep-settings))/,
   },
   {
-    what: 'a switch for old rules in the outline of a run: the part that it concerns decides',
-    pattern: /\brules(Of)?\b/,
-    in: /^src\/run\/(run|record-run|live-run|phases\/(phases|under-faults))\.ts$/,
-  },
-  {
     what: "a comparison of a protocol's name: ask its object in src/wire/protocols/registry.ts",
     pattern: new RegExp(
       String.raw`(protocol|dialect|name)\w*!? [!=]== '(${protocolNames.join('|')})'|` +

@@ -38,7 +38,7 @@ export class OpenFiles {
     const flags = flagsOf(flagsArgument);
     yield pageCacheWork;
     const { devices, paths, disk, nowMs } = this.#storage;
-    const device = devices?.get(paths.absolute(call.path));
+    const device = devices.get(paths.absolute(call.path));
     const inode = device
       ? disk.tree.newFile(nowMs(), constants.S_IFCHR | 0o666)
       : inodeFor(this.#storage, call, flags, modeOf(mode, 0o666));
