@@ -15,7 +15,7 @@ import { refuseRealSockets } from '../../core/seams/real-sockets.ts';
 import type { ComposeReading, Program, Role, RoleNode } from '../../core/seams/role.ts';
 import type { Surroundings } from '../../core/seams/surroundings.ts';
 import type { ProbeScript, System } from '../../core/seams/system.ts';
-import { httpProbe, probesByName, type ProbeName } from '../../network/links/probes-by-name.ts';
+import { probesByName, type ProbeName } from '../../network/links/probes-by-name.ts';
 import { withUrls } from '../../services/actions/nodes.ts';
 import { calmFrom } from './calm.ts';
 import { isCommand, isStringRecord } from './check-definition.ts';
@@ -175,8 +175,8 @@ function roleFrom(
 ): Role {
   const { ports, dataFolder, next, container, build, workingFolder, dependsOn, aliases } =
     definition;
-  const probe = scriptOf(definition.probe ?? 'http', surroundings);
-  const clientProbe = definition.clientProbe && scriptOf(definition.clientProbe, surroundings);
+  const probe = scriptOf(definition.probe ?? 'http');
+  const clientProbe = definition.clientProbe && scriptOf(definition.clientProbe);
   // A role with `mounts`, even an empty list, runs in a private copy of its working folder.
   const { mounts, privateFiles = mounts !== undefined } = definition;
   const copiedFields = present({
@@ -259,10 +259,7 @@ function validated<T>(
 }
 
 /** The bytes of a probe: a request that makes a node respond, to test the node or a link to it. */
-const scriptOf = (probe: ProbeName | Probe, simulated: Surroundings | undefined): ProbeScript => {
-  // Simulations always send this form of the HTTP probe, because a recorded simulation replays only
-  // if the bytes are the same.
-  if (simulated && (probe === 'http' || probe === 'etcd')) return httpProbe('dsp');
+const scriptOf = (probe: ProbeName | Probe): ProbeScript => {
   if (typeof probe === 'string') return probesByName[probe];
   const { ask, greets = false } = probe;
   return { greets, ask: typeof ask === 'string' ? new TextEncoder().encode(ask) : ask };

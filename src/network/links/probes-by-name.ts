@@ -9,15 +9,11 @@ import { clientHello } from './client-hello.ts';
 const text = (ask: string): ProbeScript => ({ greets: false, ask: Buffer.from(ask, 'latin1') });
 const hex = (ask: string): Uint8Array => Buffer.from(ask.replaceAll(' ', ''), 'hex');
 
-/** Any HTTP server responds to this, possibly with an error. */
-export const httpProbe = (host: string): ProbeScript =>
-  text(`GET / HTTP/1.1\r\nHost: ${host}\r\nConnection: close\r\n\r\n`);
-
 /**
- * Uses `localhost`, because frameworks log an error for a host that they do not know, and proxies
- * may not respond at all.
+ * Any HTTP server responds to this, possibly with an error. It names `localhost`, because
+ * frameworks log an error for a host that they do not know, and proxies may not respond at all.
  */
-const http = httpProbe('localhost');
+const http = text('GET / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n');
 
 /**
  * A login as a user that no server has. Most servers refuse it immediately; others first request

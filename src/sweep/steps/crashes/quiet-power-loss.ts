@@ -8,22 +8,20 @@ import { crashRole, wholeRoleCrash } from './whole-role.ts';
 
 /**
  * A long pause leaves time for work that a store does when it is idle. The store has no such work
- * if its last write triggered a checkpoint, so real nodes get two long pauses. Simulations keep
- * one, so that recorded runs replay.
+ * if its last write triggered a checkpoint, so there are two long pauses.
  */
-const quietSeconds = { real: [0.05, 1.5, 1.5], virtual: [0.05, 1.5] };
+const quietSeconds = [0.05, 1.5, 1.5];
 
 export const quietPowerLoss = defineStep({
   ...wholeRoleCrash,
   name: 'quiet-power-loss',
   manual: {
-    what: 'The clients stop, so that no later sync covers their last write. The power fails at once, and in two further rounds (one in the simulator) after an idle period',
+    what: 'The clients stop, so that no later sync covers their last write. The power fails at once, and in two further rounds after an idle period',
   },
   condition: 'the power fails while no write is open',
   faults: [{ family: 'power-loss', target: 'all' }],
   async run({ until, controls, role }) {
-    const pauses = quietSeconds[controls.environment.isRealTime ? 'real' : 'virtual'];
-    for (const [index, seconds] of pauses.entries()) {
+    for (const [index, seconds] of quietSeconds.entries()) {
       if (index > 0 && !(await controls.host.checkpoint('audit'))) return;
       await finishWrites(controls);
       await until.elapsed(seconds);
