@@ -1,5 +1,5 @@
 /** Ways to judge the events of a user's system that several patterns share. */
-import type { ObservedStamp, Observed } from '../../src/core/model/observed.ts';
+import type { Observed } from '../../src/core/model/observed.ts';
 import { traceOf, type TraceEventName } from '../../src/core/model/trace.ts';
 import { type EventJudge, type Invariant, violated } from '../../src/core/seams/invariant.ts';
 import type { ObservedGroup, ObservedJudge } from '../../src/core/seams/observed-invariant.ts';
@@ -19,9 +19,7 @@ export function eachStream<Name extends TraceEventName>(
   return {
     onEvent(event) {
       if (isCase(event)) group.countCase();
-      return judges
-        .getOrInsertComputed(group.streamOf(event as ObservedStamp), begin)
-        .onEvent(event);
+      return judges.getOrInsertComputed(group.streamOf(event), begin).onEvent(event);
     },
   };
 }

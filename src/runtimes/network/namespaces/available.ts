@@ -27,7 +27,7 @@ export function noNetworks(nodes = 1): string | undefined {
   if (missing !== undefined) return `${missing} is not installed`;
   // nft prints its error above the offending rule.
   return namespaceFailure({
-    ...tried,
+    cause: tried.cause,
     stderr: /Error: .*/.exec(tried.stderr)?.[0] ?? tried.stderr,
   });
 }

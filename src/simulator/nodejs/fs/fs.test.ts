@@ -28,7 +28,9 @@ function newNode(seed = 1): OwnNode {
   node.simulation.time.turnAfterEveryEvent();
   const disk = node.simulation.disk(node.id);
   disk.tree.provideFolder(folder, 0, false);
-  return { ...node, disk, fs: () => fsOf(node.env(), disk, ownProcess) as unknown as Fs };
+  // Without the wait for a thread, no call overtakes another; disorder.test.ts has that.
+  const host = () => Object.assign(node.env(), { fileDelayMs: 0 });
+  return { ...node, disk, fs: () => fsOf(host(), disk, ownProcess) as unknown as Fs };
 }
 
 const output = { write: () => true };
