@@ -64,6 +64,9 @@ export function parsePlainId(name: string): PlainStepId {
 export const stepName = (kind: string | readonly string[], ...scope: readonly string[]): string =>
   [typeof kind === 'string' ? kind : kind.join('+'), ...scope].join(':');
 
+/** A free name, such as an event's, in a form that cannot divide a step's name. */
+export const withoutSeparators = (name: string): string => name.replaceAll(/[:+@]/g, '_');
+
 /** What happens, without where and when: `catch-up+kill`, `after-rename`. */
 export const kindOf = (id: StepId): string =>
   id.form === 'plain' ? id.parts.join('+') : `${id.way}-${id.call}`;

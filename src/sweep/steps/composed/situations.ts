@@ -3,6 +3,7 @@ import { counted } from '../../../../checkers/claims/shown.ts';
 import { defineSituation } from '../../../config/definitions/define-step-part.ts';
 import { snapshotInstalled, snapshotTaken } from '../../../core/model/system-events.ts';
 import type { Situation } from '../../../core/seams/step-parts.ts';
+import { withoutSeparators } from '../../../core/model/step-id.ts';
 import { largestMinorityOf, peersOf, without } from './nodes.ts';
 
 const writesWithoutPeer = 20;
@@ -152,7 +153,7 @@ export const memberRemoved = defineSituation({
 
 export const afterEvent = (event: string): Situation =>
   defineSituation({
-    name: `after-${event}`,
+    name: `after-${withoutSeparators(event)}`,
     description: `A follower has just logged ${event} under a surge`,
     needs: { events: [event] },
     async reach({ cluster, until, load }) {

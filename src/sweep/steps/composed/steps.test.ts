@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 import { composedGroup } from '../../../core/model/sweep.ts';
+import { parseStepId, stepName } from '../../../core/model/step-id.ts';
 import { clusterCatalogue } from '../../cluster/catalogue.ts';
 import { plannedSteps } from '../../planner/plan-steps.ts';
 import { etcdSystem, idsOf, systemOfRoles } from '../../planner/system.fixture.ts';
 import { assumedSystem, type SweptSystem } from '../../planner/system.ts';
+import { afterEvent } from './situations.ts';
 
 function composedIn(system: SweptSystem): string[][] {
   const { steps } = plannedSteps(clusterCatalogue, system);
@@ -122,6 +124,16 @@ test('an event that calm load causes gets a situation, and any other can be name
   expect(partsIn(composedIn(system), 0)).not.toContain('after-election');
   const named = withOptions({ 'sweep.only': 'after-election+cut+peer-away:follower' });
   expect(composedIn(named)).toEqual([['after-election', 'cut', 'peer-away']]);
+});
+
+test('the step after an event with separators in its name parses into its parts', () => {
+  const situation = afterEvent('raft:snap+sync@disk');
+  expect(situation.needs?.events).toEqual(['raft:snap+sync@disk']);
+  expect(parseStepId(stepName([situation.name, 'cut', 'peer-away'], 'follower'))).toEqual({
+    form: 'plain',
+    parts: ['after-raft_snap_sync_disk', 'cut', 'peer-away'],
+    scope: ['follower'],
+  });
 });
 
 test.each(['only-copy+peer-away+kill:follower', 'only-copy+kill+peer-away:leader'])(
