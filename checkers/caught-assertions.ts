@@ -7,6 +7,7 @@ import type { Entry } from '../src/core/history/entry.ts';
 import { eachEntry } from '../src/core/history/entry-columns.ts';
 import { actionsIn } from '../src/core/history/performed-actions.ts';
 import type { CheckInput } from '../src/core/seams/checker.ts';
+import { replyIn } from '../src/core/history/request-line.ts';
 import { undisturbedActions } from './actions/undisturbed.ts';
 import { fieldOf } from './availability/marks.ts';
 import { nodeExited } from './exit-marks.ts';
@@ -20,8 +21,8 @@ import { nodeExited } from './exit-marks.ts';
 export function mayHaveRefused(input: CheckInput, marks: readonly Entry[], node: string): boolean {
   if (marks.some((mark) => mark.f === nodeExited && fieldOf(mark, 'node') === node)) return false;
   const calm = undisturbedActions(actionsIn(eachEntry(input.history)), marks, input);
-  if (calm.some(({ requests }) => requests.some((each) => each.endsWith('→ 500')))) return false;
+  if (calm.some(({ requests }) => requests.some((line) => replyIn(line) === '500'))) return false;
   for (const { requests } of eachEntry(input.history))
-    if (requests?.some((request) => /→ 4(?!08|99)\d\d\b/.test(request))) return true;
+    if (requests?.some((line) => /^4(?!08|99)\d\d\b/.test(replyIn(line)))) return true;
   return false;
 }

@@ -21,6 +21,7 @@ import {
   sweepCommandAssertion,
 } from '../src/core/model/command-load.ts';
 import { messageTitle } from '../src/core/text/log-message.ts';
+import { openings } from '../src/core/text/quoted-lines.ts';
 import { countOutcomes } from './availability/counts.ts';
 import { settlementOf } from './availability/settlement.ts';
 import type { NamedChecker } from './spec.ts';
@@ -64,7 +65,7 @@ function commandFinding({ value, index, timeNs }: Entry): Finding {
   const { type, command, summary, lines, log, assertion, fromNs } = fields(
     value,
   ) as Partial<CommandProblem>;
-  const quoted = namesIn(lines).map((line) => `It printed: ${line}`);
+  const quoted = namesIn(lines).map((line) => `${openings.printed} ${line}`);
   return {
     type: String(type),
     title: messageTitle(String(assertion?.message ?? command)),

@@ -5,7 +5,7 @@
  * A node keeps its new address. Healing waits for the other nodes' DNS caches, so that a correct
  * cache does not use up the recovery bound.
  */
-import type { NodeId } from '../src/core/model/ids.ts';
+import { linkBetween, type NodeId } from '../src/core/model/ids.ts';
 import { type AddressChange, nameCacheSecondsMax } from '../src/core/seams/names.ts';
 import type { FaultEffect, FaultReport, Nemesis } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
@@ -112,7 +112,7 @@ async function outlastCaches({ names, clock }: Cluster): Promise<FaultReport> {
     const lagging = (await names!.moves()).filter(({ stale }) => stale.length > 0);
     if (lagging.every(({ ageSeconds }) => ageSeconds >= nameCacheSecondsMax)) {
       const toOldAddress = lagging.flatMap(({ node, stale }) =>
-        stale.map((caller) => `${caller}→${node}`),
+        stale.map((caller) => linkBetween(caller, node)),
       );
       return { outcome: 'installed', evidence: { toOldAddress } };
     }

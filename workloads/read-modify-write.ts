@@ -7,6 +7,7 @@
  */
 import { fail } from '../src/core/seams/client.ts';
 import type { Value } from '../src/core/seams/system.ts';
+import { workloadRefusals } from '../src/core/model/workload-refusals.ts';
 import type { SwapCalls } from './register-calls.ts';
 
 /** The new value, and the result to return once it is written. */
@@ -29,7 +30,7 @@ export async function readModifyWrite<Result>(
     if (await session['compare-and-set'](key, from, changed.to, signal)) return changed.result;
     if (signal.aborted) break;
   }
-  throw fail('other value');
+  throw fail(workloadRefusals.otherValue);
 }
 
 const triesMax = 5;

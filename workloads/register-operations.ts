@@ -8,6 +8,7 @@ import type { Value } from '../src/core/seams/system.ts';
 import type { Perform, Workload, WorkloadContext } from '../src/core/seams/workload.ts';
 import type { Random } from '../src/core/random.ts';
 import { fromFunction } from '../src/core/generator/operations.ts';
+import { workloadRefusals } from '../src/core/model/workload-refusals.ts';
 import { keyCountOf, keysInTurn, onRecoveryKey } from './objects.ts';
 import type { RegisterCalls } from './register-calls.ts';
 
@@ -90,4 +91,4 @@ export const registerClient = (session: RegisterCalls): Readonly<Record<string, 
  * The result of a refused compare-and-set. One error object is shared, because each new one
  * captures a stack, and most comparisons fail.
  */
-const otherValue = fail('other value');
+const otherValue = fail(workloadRefusals.otherValue);

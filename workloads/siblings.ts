@@ -12,6 +12,7 @@ import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
 import type { Random } from '../src/core/random.ts';
 import { eachThread } from '../src/core/generator/each-thread.ts';
 import { operationStep, pending } from '../src/core/generator/step.ts';
+import { workloadRefusals } from '../src/core/model/workload-refusals.ts';
 import { onRecoveryKey, readEveryKey, readOf, recoveryAttempts } from './objects.ts';
 
 /** The values of a key, and the context that a later write needs to replace exactly these. */
@@ -93,7 +94,7 @@ export const siblings = {
       },
       async write({ key, value }, signal) {
         const name = String(key);
-        if (!contexts.has(name)) return fail('not read yet');
+        if (!contexts.has(name)) return fail(workloadRefusals.notReadYet);
         await session['write-sibling'](name, Number(value), contexts.get(name), signal);
         return value;
       },
@@ -103,8 +104,8 @@ export const siblings = {
       },
       async delete({ key, value }, signal) {
         const name = String(key);
-        if (!contexts.has(name)) return fail('not read yet');
-        if (session['delete-siblings'] === undefined) return fail('no deletions');
+        if (!contexts.has(name)) return fail(workloadRefusals.notReadYet);
+        if (session['delete-siblings'] === undefined) return fail(workloadRefusals.noDeletions);
         await session['delete-siblings'](name, contexts.get(name), signal);
         return value;
       },

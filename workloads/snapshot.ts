@@ -10,6 +10,7 @@ import { fail } from '../src/core/seams/client.ts';
 import { returns, type CallTable } from '../src/core/seams/calls.ts';
 import type { Value } from '../src/core/seams/system.ts';
 import type { Workload } from '../src/core/seams/workload.ts';
+import { workloadRefusals } from '../src/core/model/workload-refusals.ts';
 import { operationsOnKeys, readEveryKey, readOf, recoveryAttempts } from './objects.ts';
 import { withIsolationLevel, type TransactionCalls } from './transactions.ts';
 
@@ -86,7 +87,7 @@ export const snapshot = {
       read: ({ key }, signal) => read(key, null, signal),
       async 'read-again'({ key, value }, signal) {
         const time = times.get(key);
-        if (time === undefined) return fail('not read yet');
+        if (time === undefined) return fail(workloadRefusals.notReadYet);
         // The store must refuse a future time, or return the same state when that time has come.
         return read(key, value === 'far ahead' ? 2 * time : time, signal);
       },

@@ -11,9 +11,10 @@ import { mapNext, operationStep } from '../src/core/generator/step.ts';
 import type { Entry, Key } from '../src/core/history/entry.ts';
 import type { Generator } from '../src/core/seams/generator.ts';
 import { nsPerSecond } from '../src/core/time.ts';
+import { workloadRefusals } from '../src/core/model/workload-refusals.ts';
 
 /** The error of an acquire that the system has refused. */
-export const heldByAnother = 'held by another client';
+export const heldByAnother = workloadRefusals.heldByAnother;
 
 /** A shorter series of refusals may be due to an acquire or a release that is on its way. */
 const stuckAfterNs = 0.5 * nsPerSecond;

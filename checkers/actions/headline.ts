@@ -1,5 +1,6 @@
 /** Shortens the message of a failed assertion for a headline, and rewrites its JSON as prose. */
 import { shortened } from '../../src/core/text/visible-text.ts';
+import { parseComparison } from '../../src/core/model/assertion-text.ts';
 
 const lengthMax = 80;
 
@@ -9,20 +10,21 @@ const lengthMax = 80;
  */
 export function plainMessage(message: unknown): string {
   const text = String(message);
+  const { expected, got = '' } = parseComparison(text) ?? {};
+  const unwanted = expected === '[]' ? got : '';
   // A list of rows that should be empty: show the first row, and whether more follow.
-  const [, row, more] = /^expected \[\], got \[\{(.*?)(?:\}(,\{|,?…).*|\}\])?$/s.exec(text) ?? [];
+  const [, row, more] = /^\[\{(.*?)(?:\}(,\{|,?…).*|\}\])?$/s.exec(unwanted) ?? [];
   if (row !== undefined)
     return `found ${shortened(withoutJsonSyntax(row), lengthMax - 20)}${more ? ' and more' : ''}`;
   // A list of plain values that should be empty.
-  const list = /^expected \[\], got \[(.*?)\]?$/s.exec(text)?.[1];
+  const list = /^\[(.*?)\]?$/s.exec(unwanted)?.[1];
   if (list !== undefined) return shortened(`found ${withoutJsonSyntax(list)}`, lengthMax / 2);
   // Any other comparison, or a free-form message.
-  const [, expected, got] = /^expected (.*?), got (.*)$/s.exec(text) ?? [];
   const shorten = (json: string, max: number): string =>
     shortened(/\{"|\[[[\]"\d-]/.test(json) ? withoutJsonSyntax(json) : json, max);
   return expected === undefined
     ? shorten(text, 1.5 * lengthMax)
-    : `expected ${shorten(expected, lengthMax / 2)}, got ${shorten(got!, lengthMax / 2)}`;
+    : `expected ${shorten(expected, lengthMax / 2)}, got ${shorten(got, lengthMax / 2)}`;
 }
 
 const punctuation: Readonly<Record<string, string>> = {

@@ -7,6 +7,12 @@
  */
 import type { Key } from '../../src/core/history/entry.ts';
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
+import {
+  hasMethod,
+  isDuplicateLine,
+  parseRequestLine,
+  replyIn,
+} from '../../src/core/history/request-line.ts';
 
 /**
  * Returns the actions of unknown outcome that sent all their writes. All `actions` must have the
@@ -26,7 +32,7 @@ export function fullyWritten(actions: readonly PerformedAction[]): PerformedActi
     if (outcome === 'ok') complete.add(routes.join('\n'));
     // This action failed although all its writes got a 2xx, so the service declined them later.
     // Sending this sequence therefore does not prove an effect.
-    if (outcome === 'fail' && writesIn(requests).every((request) => / → 2\d\d$/.test(request)))
+    if (outcome === 'fail' && writesIn(requests).every((line) => /^2\d\d$/.test(replyIn(line))))
       incomplete.add(routes.join('\n'));
   }
   return candidates.filter(({ readBack = [], key }) => {
@@ -38,11 +44,11 @@ export function fullyWritten(actions: readonly PerformedAction[]): PerformedActi
 }
 
 /** `GET /orders/17?page=2 → 200` has the route `GET /orders/_?page=_`. */
-export const routeOf = (request: string, key?: Key): string =>
-  request
-    .split(' → ')[0]!
-    .replaceAll(/(?<=[/=])[^/?&=]+/g, (part) => (/\d/.test(part) || part === key ? '_' : part));
+export const routeOf = (line: string, key?: Key): string =>
+  parseRequestLine(line).request.replaceAll(/(?<=[/=])[^/?&=]+/g, (part) =>
+    /\d/.test(part) || part === key ? '_' : part,
+  );
 
-/** Leaves out reads, and the requests that dsp sent again as duplicates (prefix `again`). */
+/** Leaves out reads, and the requests that dsp sent again as duplicates. */
 const writesIn = (requests: readonly string[]): readonly string[] =>
-  requests.filter((request) => !/^(GET|again) /.test(request));
+  requests.filter((line) => !hasMethod(line, 'GET') && !isDuplicateLine(line));

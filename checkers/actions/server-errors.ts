@@ -12,6 +12,7 @@ import type { CheckInput } from '../../src/core/seams/checker.ts';
 import { messageTitle } from '../../src/core/text/log-message.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
 import { shortened } from '../../src/core/text/visible-text.ts';
+import { isReplyLost, replyIn } from '../../src/core/history/request-line.ts';
 import { loggedError } from './logged-error.ts';
 import type { PartialResult } from './parts.ts';
 import { undisturbedActions } from './undisturbed.ts';
@@ -71,7 +72,7 @@ export function serverErrors(
  * connection just as a request arrives.
  */
 const gotNoResponse = ({ outcome, requests }: PerformedAction): boolean =>
-  outcome !== 'ok' && /→ (reset|no reply)$/.test(requests.at(-1) ?? '');
+  outcome !== 'ok' && isReplyLost(replyIn(requests.at(-1)));
 
 /** Whether the action ended with the error of a 5xx response, or of a 2xx one with errors. */
 const endedWithStatus = ({ error = '' }: PerformedAction): boolean => /\bHTTP [25]\d\d/.test(error);

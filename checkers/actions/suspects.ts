@@ -3,6 +3,7 @@
  * rows that the assertion rejected usually contain their keys or ids.
  */
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
+import { parseRequestLine } from '../../src/core/history/request-line.ts';
 import { accessOf } from '../../src/wire/access.ts';
 
 const suspectsMax = 4;
@@ -61,17 +62,14 @@ function suspectsIn(
   return races.find((group) => group.length > 0) ?? onKey.slice(-suspectsMax).toReversed();
 }
 
-/**
- * Whether the action did not definitely fail, and its recorded requests are not all reads. The
- * prefix `again …: ` marks a request that was sent a second time.
- */
+/** Whether the action did not definitely fail, and its recorded requests are not all reads. */
 export const mayHaveWritten = ({
   outcome,
   requests,
 }: Pick<PerformedAction, 'outcome' | 'requests'>): boolean =>
   outcome !== 'fail' &&
   (requests.length === 0 ||
-    requests.some((line) => accessOf('http', line.replace(/^again.*?: /, '')).kind !== 'read'));
+    requests.some((line) => accessOf('http', parseRequestLine(line).request).kind !== 'read'));
 
 /** Returns the first (or `last`) group of two or more actions that overlap in time. */
 function overlapping(actions: readonly PerformedAction[], last: boolean): PerformedAction[] {

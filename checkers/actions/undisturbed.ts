@@ -9,6 +9,7 @@ import { clientsHost } from '../../src/core/model/ids.ts';
 import type { SimulatedRecord } from '../../src/core/model/simulated-record.ts';
 import type { CheckInput } from '../../src/core/seams/checker.ts';
 import { nsPerMs, nsPerSecond } from '../../src/core/time.ts';
+import { isReplyLost, noResponse, replyIn } from '../../src/core/history/request-line.ts';
 import { faultImpactsIn } from '../availability/disturbances.ts';
 import { rolesIn } from '../availability/roles.ts';
 
@@ -60,7 +61,7 @@ const wasResetBySimulator = (
   { requests, node, callNs, returnNs }: PerformedAction,
   { injected }: SimulatedRecord,
 ): boolean =>
-  requests.at(-1)?.endsWith('→ reset') === true &&
+  replyIn(requests.at(-1)) === noResponse.reset &&
   (injected?.resets ?? []).some(
     ({ from, to, atNs }) =>
       from === clientsHost && to === node && atNs >= callNs && atNs <= returnNs,
@@ -68,7 +69,7 @@ const wasResetBySimulator = (
 
 /** Whether the action failed the way that requests do while their instance restarts. */
 const isUnavailable = ({ requests }: PerformedAction): boolean =>
-  requests.some((request) => /→ (50[234]|reset|no reply)$/.test(request));
+  requests.map(replyIn).some((reply) => /^50[234]$/.test(reply) || isReplyLost(reply));
 
 /** Returns the actions that overlap no fault or its aftermath. Both lists are sorted by start. */
 function outsideFaults(

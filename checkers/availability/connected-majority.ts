@@ -1,5 +1,5 @@
 /** Finds a majority of nodes that the faults certainly left up and connected to each other. */
-import { clientsHost, majorityOf } from '../../src/core/model/ids.ts';
+import { clientsHost, linkBetween, majorityOf } from '../../src/core/model/ids.ts';
 import type { FaultImpact } from './disturbances.ts';
 
 /**
@@ -38,5 +38,8 @@ export function affectedBy(
 ): Affected | undefined {
   if (disturbances.some(({ touched }) => touched === undefined)) return undefined;
   const touched = new Set(disturbances.flatMap((each) => [...each.touched!]));
-  return { touched, isCut: (a, b) => touched.has(`${a}→${b}`) || touched.has(`${b}→${a}`) };
+  return {
+    touched,
+    isCut: (a, b) => touched.has(linkBetween(a, b)) || touched.has(linkBetween(b, a)),
+  };
 }

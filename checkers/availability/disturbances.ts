@@ -10,6 +10,7 @@ import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { firedNames } from '../../src/core/model/assertions.ts';
 import { fields } from '../../src/core/data/fields.ts';
 import { targetLabelOf, sidesOf } from '../../src/core/faults/fault-aim.ts';
+import { isLinkName } from '../../src/core/model/ids.ts';
 import { isCoveredExit, nodeExited, nodeRecovered } from '../exit-marks.ts';
 import { fieldOf } from './marks.ts';
 
@@ -100,7 +101,7 @@ function disturbanceOf(fault: Fault, nodes: readonly string[]): FaultImpact {
 function namedIn(evidence: unknown, nodes: readonly string[]): ReadonlySet<string> | undefined {
   const found = new Set<string>();
   const visit = (value: unknown): void => {
-    if (typeof value === 'string' && value.includes('→')) found.add(value);
+    if (typeof value === 'string' && isLinkName(value)) found.add(value);
     if (typeof value !== 'object' || value === null) return;
     for (const [key, inner] of Object.entries(value)) {
       if (nodes.includes(key)) found.add(key);

@@ -10,8 +10,9 @@
  * nothing was sent, but "Connection is closed." says just that the node is dead.
  */
 import { refusedHalfway } from '../../src/core/model/action-marks.ts';
-import { isRegisteredError } from '../../src/core/model/error-registry.ts';
+import { isRegisteredError, parseQuotingError } from '../../src/core/model/error-registry.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
+import { workloadRefusals } from '../../src/core/model/workload-refusals.ts';
 
 interface Outcome {
   readonly type: Entry['type'];
@@ -29,7 +30,7 @@ export const isRefusal = ({ type, error }: Outcome): boolean =>
 
 /** One that says that its node does not lead has come from that node. */
 const isPlainException = (error = ''): boolean =>
-  error.startsWith('unexpected: ') && !error.endsWith(fromFollower);
+  parseQuotingError(error)?.code === 'unexpected' && !error.endsWith(fromFollower);
 
 /** Whether the system responded, with a success or a refusal. */
 export const isResponse = (outcome: Outcome): boolean =>
@@ -47,22 +48,13 @@ export const isServedRequest = (outcome: Outcome): boolean =>
  * compare-and-set that found another value.
  */
 export const isWorkloadRefusal = ({ type, error = '' }: Outcome): boolean =>
-  type === 'fail' && workloadRefusals.has(error);
+  type === 'fail' && refusalCodes.has(error);
 
-const workloadRefusals = new Set([
-  'other value',
-  'held by another client',
-  'not held',
-  'no token',
-  'newer token seen',
-  'no store that checks tokens',
-  'not read yet',
-  'no deletions',
-]);
+const refusalCodes: ReadonlySet<string> = new Set(Object.values(workloadRefusals));
 
 /** An exception of the client that dsp could not classify, other than a broken connection. */
 export const isUnclassifiedError = ({ error = '' }: Outcome): boolean =>
-  /^(?:unexpected|read-unanswered): /.test(error) && !connectionError.test(error);
+  parseQuotingError(error) !== undefined && !connectionError.test(error);
 
 /** Ends an unclassified error whose message says that the node does not lead. */
 export const fromFollower = ' (at a follower)';

@@ -6,7 +6,7 @@
  * A frequent reason is a port between members that the system's definition does not declare, so
  * that no link covers it.
  */
-import { majorityOf } from '../../src/core/model/ids.ts';
+import { linkBetween, majorityOf } from '../../src/core/model/ids.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 import { gradeOf } from '../../src/core/findings/grades.ts';
@@ -92,7 +92,7 @@ function isolatesLeader(fault: FaultImpact, leader: string, nodes: readonly stri
   if (['kill', 'pause', 'vanish'].includes(family)) return touched.has(leader);
   if (family !== 'partition' || source?.miss) return false;
   const reached = nodes.filter(
-    (node) => !(touched.has(`${leader}→${node}`) && touched.has(`${node}→${leader}`)),
+    (node) => !(touched.has(linkBetween(leader, node)) && touched.has(linkBetween(node, leader))),
   );
   return reached.length < majorityOf(nodes.length);
 }

@@ -1,5 +1,6 @@
 /** Names the clients that did not work again after healing, with their last errors and nodes. */
 import type { Entry } from '../../src/core/history/entry.ts';
+import { parseQuotingError } from '../../src/core/model/error-registry.ts';
 import { shownList } from '../claims/shown.ts';
 
 /**
@@ -25,7 +26,7 @@ export function lastFailures(failures: ReadonlyMap<number, Entry>, nodes: unknow
 
 /** Strips the prefix that dsp adds to an error of a custom client or of a failed read. */
 export const errorOf = ({ error, type }: Entry): string =>
-  (error ?? type).replace(/^(?:unexpected|read-unanswered): /, '');
+  parseQuotingError(error)?.message ?? error ?? type;
 
 function describeNodes(nodes: readonly string[]): string {
   if (nodes.length === 0) return '';

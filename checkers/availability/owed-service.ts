@@ -19,6 +19,7 @@ import type { Fault } from '../../src/core/faults/timeline.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
 import { stepSpans } from '../../src/core/history/sweep-spans.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
+import { linkBetween } from '../../src/core/model/ids.ts';
 import { type FaultImpact, faultImpactsIn } from './disturbances.ts';
 import type { ProgressLimits } from './progress-limits.ts';
 import { type RecordedRole, rolesIn } from './roles.ts';
@@ -115,7 +116,7 @@ function isAway(node: string, others: readonly string[], faults: readonly Condit
   const cut = new Set(faults.flatMap((fault) => fault.cut));
   return (
     faults.some(({ down }) => down.includes(node)) ||
-    others.every((other) => cut.has(`${node}→${other}`) && cut.has(`${other}→${node}`))
+    others.every((other) => cut.has(linkBetween(node, other)) && cut.has(linkBetween(other, node)))
   );
 }
 

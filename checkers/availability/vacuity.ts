@@ -2,6 +2,7 @@
 import { type Entry, isNemesis } from '../../src/core/history/entry.ts';
 import type { HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { eachOperation } from '../../src/core/history/operation.ts';
+import { workloadRefusals } from '../../src/core/model/workload-refusals.ts';
 import { counted } from '../claims/shown.ts';
 import { isRefusal } from './error-classes.ts';
 import { mostOften, type OperationCounts } from './counts.ts';
@@ -62,7 +63,7 @@ export function readOnlySinceFaults(
 }
 
 /** The error of a compare-and-set whose register had a different value. */
-const otherValue = 'other value';
+const otherValue = workloadRefusals.otherValue;
 
 /** `readOnlySinceFaults` needs at least this many refused writes. */
 const refusalsMin = 20;

@@ -6,6 +6,7 @@
  * shows that the service gave it up on purpose.
  */
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
+import { replyIn } from '../../src/core/history/request-line.ts';
 import type { Flaw } from './flaw.ts';
 import { countIn, type KnownLocation, mostIn } from './ledger.ts';
 import { isAcknowledged, type UsualAction, type UsualEffect, writingRequests } from './usual.ts';
@@ -85,7 +86,7 @@ export function halfDone(action: PerformedAction, context: HalfDoneContext): Fla
       left: present.map(({ location }) =>
         Object.assign(effectAt(location), { receipt: location.effects.get(id)!.receipt }),
       ),
-      isDeferred: writingRequests(action).some((request) => request.endsWith(' → 202')),
+      isDeferred: writingRequests(action).some((line) => replyIn(line) === '202'),
       isResent: context.isIdempotent,
       uncertainty(lacks) {
         const progress = progressWith(lacks);

@@ -1,6 +1,7 @@
 /** Follows the reading actions of a sweep from census to census, and finds those that are stale. */
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
 import type { ServersRead } from '../../src/core/model/effects.ts';
+import { hasMethod } from '../../src/core/history/request-line.ts';
 import { type EffectCaveat, harmless } from '../intent/caveats.ts';
 import type { Flaw } from './flaw.ts';
 import {
@@ -57,7 +58,7 @@ export class ReadJudge {
     // A key that was written again has another current value, which no read has asked for.
     const lastWriteNs = new Map<PerformedAction['key'], number>();
     for (const action of actions)
-      if (action.outcome !== 'fail' && !action.requests.every((line) => line.startsWith('GET ')))
+      if (action.outcome !== 'fail' && !action.requests.every((line) => hasMethod(line, 'GET')))
         lastWriteNs.set(action.key, action.callNs);
     const lasting = new Set(
       this.#latest

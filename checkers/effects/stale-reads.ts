@@ -7,6 +7,7 @@
 import { firstWhere } from '../../src/core/data/sorted.ts';
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
 import type { ServersRead } from '../../src/core/model/effects.ts';
+import { hasMethod, replyIn } from '../../src/core/history/request-line.ts';
 import { type EffectCaveat, harmless } from '../intent/caveats.ts';
 import type { Flaw } from './flaw.ts';
 import { sampleMin, writingRequests } from './usual.ts';
@@ -25,10 +26,12 @@ export function notReadBack(
   isStored: boolean,
 ): Flaw | undefined {
   const request = action.requests.at(-1) ?? '';
-  const isNotFound = action.outcome === 'info' && /^GET .* → (404|410)$/.test(request);
+  const isNotFound =
+    action.outcome === 'info' && hasMethod(request, 'GET') && /^(404|410)$/.test(replyIn(request));
   const writes = writingRequests(action);
   // A 202 promises no effect yet.
-  const isWritten = writes.length > 0 && writes.every((each) => / → (20[014]|30[23])$/.test(each));
+  const isWritten =
+    writes.length > 0 && writes.every((each) => /^(20[014]|30[23])$/.test(replyIn(each)));
   if (!isNotFound || !isWritten || !isStored) return undefined;
   return {
     type: 'write-not-read',

@@ -2,6 +2,7 @@
 import { fields } from '../../src/core/data/fields.ts';
 import { largestGroup } from '../../src/core/data/largest-group.ts';
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
+import { hasMethod, isDuplicateLine, replyIn } from '../../src/core/history/request-line.ts';
 import { countIn, type KnownLocation } from './ledger.ts';
 
 export interface UsualEffect {
@@ -92,7 +93,7 @@ function caveatFor({ traits, isTransient, isLate }: KnownLocation): string | und
 
 /** Leaves out the duplicates that dsp sent, whose lines begin with `again`. */
 export const writingRequests = ({ requests }: PerformedAction): readonly string[] =>
-  requests.filter((request) => !/^(GET|HEAD|OPTIONS|again) /.test(request));
+  requests.filter((line) => !hasMethod(line, 'GET', 'HEAD', 'OPTIONS') && !isDuplicateLine(line));
 
 /**
  * Whether the client was promised the action's effects. An action that returns normally may have
@@ -100,7 +101,7 @@ export const writingRequests = ({ requests }: PerformedAction): readonly string[
  */
 export const isAcknowledged = (action: PerformedAction, usual: UsualAction): boolean =>
   action.outcome === 'ok' &&
-  writingRequests(action).every((request) => / → [23]\d\d$/.test(request)) &&
+  writingRequests(action).every((line) => /^[23]\d\d$/.test(replyIn(line))) &&
   usual.resultShapes.has(resultShapeOf(action));
 
 /** The names in a result, with the values of its flags, to a depth of two. */

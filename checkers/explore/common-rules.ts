@@ -7,6 +7,7 @@
  */
 import { coveredByPolicy, isCoveredCrash, type Observation } from '../../src/core/model/explore.ts';
 import { shortened } from '../../src/core/text/visible-text.ts';
+import { assertionInProblem } from '../../src/core/model/assertion-text.ts';
 import { briefOf } from '../../src/wire/brief.ts';
 import {
   type ReferenceBaseline,
@@ -82,7 +83,7 @@ export function findBrokenChecks(
       ruling(
         'broken-check',
         name,
-        `${checkInWords(name)} fails ${when}: ${problem.startsWith('fails: ') ? problem.slice('fails: '.length) : `it ${problem}`}`,
+        `${checkInWords(name)} fails ${when}: ${assertionInProblem(problem) ?? `it ${problem}`}`,
         pending,
       ),
     );

@@ -7,6 +7,7 @@ import { type Fault, faultTimeline } from '../core/faults/timeline.ts';
 import type { Entry } from '../core/history/entry.ts';
 import type { StepSpan } from '../core/history/sweep-spans.ts';
 import { crashPointOf, parseStepId, printStepId } from '../core/model/step-id.ts';
+import { hostsInName } from '../core/model/ids.ts';
 
 interface CauseSpan {
   /** Indexes of the history; `to` is exclusive, and may be infinite. */
@@ -109,7 +110,7 @@ function nodesOf(fault: Fault): readonly string[] {
 }
 
 const endsOf = (links: readonly string[]): string[] =>
-  [...new Set(links.flatMap((link) => link.split('→')))].filter((end) => end !== 'clients');
+  [...new Set(links.flatMap((link) => hostsInName(link)))].filter((end) => end !== 'clients');
 
 function filesOf({ evidence }: Fault): string[] {
   const files = ['struck', 'diskCalls']

@@ -16,6 +16,7 @@ import { entryPairsOf } from '../core/history/operation.ts';
 import { isCrash, isLoss } from '../core/promises/losses.ts';
 import type { CheckInput } from '../core/seams/checker.ts';
 import { nsPerSecond } from '../core/time.ts';
+import { hostsInName } from '../core/model/ids.ts';
 import { inStep } from './finding-steps.ts';
 import { completionOfInvocation, groupsLeftBy, storyFaults } from './stories/circumstances.ts';
 
@@ -166,7 +167,7 @@ function isAtNewLeader(witness: Served, fault: FaultImpact, activity: Activity):
 }
 
 const hits = ({ touched = new Set() }: FaultImpact, node: string): boolean =>
-  touched.values().some((name) => name.split('→').includes(node));
+  touched.values().some((name) => hostsInName(name).includes(node));
 
 /** The writes that began after the fault took effect, and ended before the witness began. */
 function writesBetween(fault: FaultImpact, witness: Served, writes: readonly Served[]): Served[] {

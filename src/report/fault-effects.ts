@@ -3,6 +3,7 @@ import { evidenceOf } from '../core/faults/evidence.ts';
 import { groupsAmong, namesIn, sidesOf, sidesText } from '../core/faults/fault-aim.ts';
 import { effectsIn, effectText } from '../core/faults/fault-effect.ts';
 import { fields } from '../core/data/fields.ts';
+import { hostsInName } from '../core/model/ids.ts';
 import type { FaultEffect } from './node-model.ts';
 import { textOfFact, textOfLine } from './text-table.ts';
 
@@ -32,7 +33,7 @@ export function affectedNodes(nodes: readonly string[], value: unknown): string[
   const { evidence } = fields(value);
   const { after, versions, cut = [], links = [], sides } = evidenceOf(value);
   // A link is written `n1→n2`.
-  const ends = [...cut, ...links].flatMap((link) => link.split('→'));
+  const ends = [...cut, ...links].flatMap((link) => hostsInName(link));
   // A fault that cuts off one leader after another has a list as evidence, with an item for each.
   const leaders = Array.isArray(evidence) ? evidence.map((term) => fields(term)['leader']) : [];
   // If the fault records sides, only the first counts. Otherwise take every node that it names.

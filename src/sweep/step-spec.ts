@@ -1,5 +1,5 @@
 /** What a step declares. Skips, privileges, order, shards and listings all follow from it. */
-import type { SweepMarks, SweepStep } from '../core/model/sweep.ts';
+import { onceOnlyGroups, type SweepMarks, type SweepStep } from '../core/model/sweep.ts';
 import type { RoleNodes } from '../core/model/topology.ts';
 import type { BasicFault } from '../run/sweeps/skipped-faults.ts';
 import type { Occasion, PointFault, PointSource } from './steps/points/point-fault.ts';
@@ -20,9 +20,9 @@ export interface Obstacle {
  */
 export const closingFamilies: readonly string[] = [
   'storm',
-  'damaged disks',
+  onceOnlyGroups.damagedDisks,
   'addresses',
-  'versions',
+  onceOnlyGroups.versions,
 ];
 
 export interface StepSpec {

@@ -8,6 +8,7 @@ import { keysInTurn } from '../objects.ts';
 import { registerOperations } from '../register-operations.ts';
 import { fail } from '../../src/core/seams/client.ts';
 import { constant, fromFunction, inOrder, once } from '../../src/core/generator/operations.ts';
+import { workloadRefusals } from '../../src/core/model/workload-refusals.ts';
 import { call, forms, maelstromWorkload, succeeded } from './requests.ts';
 
 const echoOf = (number: number) => ({ f: 'echo', value: `Please echo ${number}` });
@@ -47,7 +48,7 @@ const keyDoesNotExist = 20;
 const preconditionFailed = 22;
 /** The key for trials, far above those that the load uses. */
 const trialKey = 1_000_000;
-const otherValue = fail('other value');
+const otherValue = fail(workloadRefusals.otherValue);
 
 export const linKv = maelstromWorkload('lin-kv', {
   description: 'a linearizable key-value store with read, write and cas',

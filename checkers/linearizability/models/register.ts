@@ -5,6 +5,7 @@
  */
 import { dataError } from '../../../src/core/errors.ts';
 import type { Operation } from '../../../src/core/history/operation.ts';
+import { workloadRefusals } from '../../../src/core/model/workload-refusals.ts';
 import { type Effect, illegal, type Model } from '../model.ts';
 import { atom, type Atom, describeAtom, outcomeSuffix } from './values.ts';
 
@@ -139,7 +140,7 @@ export const isCompareAndSet = (f: string): boolean => f === 'compare-and-set' |
 export const foundOtherValue = (operation: Operation): boolean =>
   operation.error === undefined || refusalCodes.has(operation.error);
 
-const refusalCodes: ReadonlySet<string> = new Set(['other-value', 'other value']);
+const refusalCodes: ReadonlySet<string> = new Set(['other-value', workloadRefusals.otherValue]);
 
 export const unknownFunction = (model: Pick<Model, 'name' | 'functions'>, f: string) =>
   dataError(

@@ -7,6 +7,7 @@
  */
 import { evidenceOf } from './evidence.ts';
 import { fields } from '../data/fields.ts';
+import { linkBetween } from '../model/ids.ts';
 
 /**
  * The fault's target as a label: `halves`, `minority` or `n1 n3`, and with roles `etcd:minority`,
@@ -58,7 +59,8 @@ export function groupsAmong(
   const cut = new Set(cutLinks);
   const sorted = nodes.slice(0, nodesMax).toSorted();
   // Groups the nodes by the list of nodes that they reach, which is joined to serve as a key.
-  const reached = (from: string) => sorted.filter((to) => !cut.has(`${from}→${to}`)).join(' ');
+  const reached = (from: string) =>
+    sorted.filter((to) => !cut.has(linkBetween(from, to))).join(' ');
   const groups = [...Map.groupBy(sorted, reached)];
   const isSplit =
     groups.length > 1 && groups.every(([reachable, group]) => reachable === group.join(' '));

@@ -3,6 +3,7 @@ import { evidenceOf } from './evidence.ts';
 import { fields } from '../data/fields.ts';
 import { type Entry, isNemesis, type ProcessId } from '../history/entry.ts';
 import { grouped } from '../text/numbers.ts';
+import { namesFlippedBit, namesTruncation } from './damage-text.ts';
 
 /** Why an injected fault hit nothing, such as a partition of links that carried no traffic. */
 export interface FaultMiss {
@@ -52,8 +53,8 @@ export function effectsIn(value: unknown): Record<string, unknown> {
  * `dead`, and for the evidence of a custom nemesis.
  */
 export function effectText(effect: unknown): string | undefined {
-  if (typeof effect === 'string' && effect.startsWith('bit ')) return `${effect} flipped`;
-  if (typeof effect === 'string') return effect.includes(' cut to ') ? effect : undefined;
+  if (typeof effect === 'string' && namesFlippedBit(effect)) return `${effect} flipped`;
+  if (typeof effect === 'string') return namesTruncation(effect) ? effect : undefined;
   const {
     bytesLost,
     aheadMsMin: min,

@@ -17,6 +17,8 @@ const wordsOf = (text: string): string => ` ${text.replaceAll(/[\s.,:;…"]+/g, 
 export const isRepeat = (passage: string, headline: string): boolean =>
   passage.length >= repeatLengthMin && wordsOf(headline).includes(wordsOf(passage));
 
+export const inStep = (step: string, summary: string): string => `in step ${step}, ${summary}`;
+
 /** The summary without the sweep's step, which all findings of that step share. */
 export const withoutStep = (summary: string): string => summary.replace(/^in step \S+, /, '');
 

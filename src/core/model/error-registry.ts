@@ -147,9 +147,23 @@ export const isSessionErrorCode = (code: unknown): code is SessionErrorCode =>
  * Whether the error is a registered code, with or without the system's message for a failed read.
  */
 export const isRegisteredError = (error: string | undefined): boolean =>
-  isSessionErrorCode(error) || error?.startsWith(`${failedReadCode}: `) === true;
+  isSessionErrorCode(error) || parseQuotingError(error)?.code === failedReadCode;
 
 const failedReadCode = 'read-unanswered';
+const quotingCodes = ['unexpected', failedReadCode] as const;
+
+/** A stored error that quotes a client's exception, or the system's message for a failed read. */
+export interface QuotingError {
+  readonly code: (typeof quotingCodes)[number];
+  readonly message: string;
+}
+
+export const printQuotingError = ({ code, message }: QuotingError): string => `${code}: ${message}`;
+
+export function parseQuotingError(error = ''): QuotingError | undefined {
+  const code = quotingCodes.find((each) => error.startsWith(`${each}: `));
+  return code && { code, message: error.slice(`${code}: `.length) };
+}
 
 export const isDefinite = (code: SessionErrorCode): boolean => errorRegistry[code].definite;
 
@@ -184,11 +198,15 @@ export function asRead(thrown: unknown): unknown {
 export function classify(thrown: unknown): Completion {
   if (isOperationError(thrown)) return { type: thrown.type, error: thrown.message };
   const code = codeOf(thrown);
-  if (code === undefined) return { type: 'info', error: `unexpected: ${messageOf(thrown)}` };
+  if (code === undefined)
+    return {
+      type: 'info',
+      error: printQuotingError({ code: 'unexpected', message: messageOf(thrown) }),
+    };
   const { message } = thrown as SessionError;
   const isQuoted =
     code === failedReadCode && !['', errorRegistry[code].description].includes(message);
-  const error = isQuoted ? `${code}: ${message}` : code;
+  const error = isQuoted ? printQuotingError({ code: failedReadCode, message }) : code;
   return { type: isDefinite(code) ? 'fail' : 'info', error };
 }
 

@@ -49,6 +49,14 @@ export interface Exchange extends Sent {
   readonly waitedFor?: LockWait;
 }
 
+/** `api → broker (an unknown protocol)`, as an exploration lists a link that it cannot read. */
+export const printUnreadLink = (
+  { from, to }: { readonly from: string; readonly to: string },
+  reason: string,
+): string => `${from} → ${to} (${reason})`;
+
+export const receiverOfUnreadLink = (link: string): string => link.split(' ')[2]!;
+
 /** A link with traffic that passed unread. */
 export interface UnreadLink {
   readonly from: string;

@@ -9,6 +9,7 @@
  */
 import type { Exchange } from './exchange.ts';
 import type { EffectIntents, UnusedIntent } from './intent.ts';
+import { hasSubjectSuffix } from './subject-name.ts';
 
 /**
  * How many trials each subject gets: only its `first`, one of each class of equivalent trials
@@ -57,7 +58,7 @@ const quotaSuffixes = ['at-quota', 'key-quota', 'user-quota', afterFirst] as con
 export type QuotaSuffix = (typeof quotaSuffixes)[number];
 
 export const isQuotaSubject = (id: string): boolean =>
-  quotaSuffixes.some((suffix) => id.endsWith(`+${suffix}`));
+  quotaSuffixes.some((suffix) => hasSubjectSuffix(id, suffix));
 
 /** An index into a subject's requests. */
 export type Actor = number;

@@ -28,8 +28,18 @@ export const nodeId = (ordinal: number): NodeId => `n${ordinal}` as NodeId;
 export const nodeIds = (count: number, first = 1): NodeId[] =>
   Array.from({ length: count }, (_, i) => nodeId(first + i));
 
+const linkArrow = '→';
+
 /** `n1→n2`, the link's name in histories, in reports and in Toxiproxy. */
-export const linkName = (link: HostPair): string => `${link.from}→${link.to}`;
+export const linkName = (link: HostPair): string => linkBetween(link.from, link.to);
+
+/** For hosts that were read from a history, and so have no brand. */
+export const linkBetween = (from: string, to: string): string => from + linkArrow + to;
+
+export const isLinkName = (name: string): boolean => name.includes(linkArrow);
+
+/** The two ends of a link. A node's name gives only that node. */
+export const hostsInName = (name: string): string[] => name.split(linkArrow);
 
 /** The size of a majority quorum: more than half, for even counts too. */
 export const majorityOf = (count: number): number => Math.floor(count / 2) + 1;

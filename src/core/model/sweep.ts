@@ -235,6 +235,13 @@ export const crashImages = 'crash-images';
 /** The group of the steps that are composed of a situation, a fault and an ending. */
 export const composedGroup = 'composed steps';
 
+/** The groups whose steps a cluster performs only once. Runs store these names. */
+export const onceOnlyGroups = {
+  firstStart: 'first start',
+  damagedDisks: 'damaged disks',
+  versions: 'versions',
+} as const;
+
 /** The first step of a sweep. It has no fault, and shows which links carry traffic. */
 export const calmStep: SweepStep = { id: 'calm', fault: 'calm', target: '' };
 

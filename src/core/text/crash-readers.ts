@@ -1,5 +1,6 @@
 /** Reads the crash reports that have several lines, to find their failed condition. */
 import { announcesCrash } from './log-message.ts';
+import { unknownCause } from '../findings/finding-cause.ts';
 
 interface CrashReading {
   /** How many lines the report has, as far as they could be mistaken for another report. */
@@ -84,7 +85,7 @@ export const rustPanic: ReadCrash = (lines, before) => ({
 /** Also reads .NET's, whose inner exceptions begin with an arrow. */
 export const javaException: ReadCrash = (lines) => {
   const length = indexWithin(lines, lines.length, /^(?!\s|Caused by: )/) || lines.length;
-  const thrown = lines[0]!.replace(/^.*Exception in thread "[^"]*" ?/, '') || 'cause unknown';
+  const thrown = lines[0]!.replace(/^.*Exception in thread "[^"]*" ?/, '') || unknownCause;
   const causes = lines.slice(1, length).filter((line) => /^Caused by: |^ ---> /.test(line));
   return {
     length,
@@ -135,7 +136,7 @@ export const pythonTraceback: ReadCrash = (lines) => {
   const root = exceptions.length > 1 ? exceptions[0] : undefined;
   return {
     length,
-    message: withRootCause(exceptions.at(-1) ?? 'cause unknown', root),
+    message: withRootCause(exceptions.at(-1) ?? unknownCause, root),
     causes: exceptions,
   };
 };
@@ -147,7 +148,7 @@ export const nodeException: ReadCrash = (lines, before) => {
   if (!lines[end]!.startsWith('Node.js')) return undefined;
   const thrown = lines.slice(1, end).filter((line) => /\S/.test(line) && !/^\s+at /.test(line));
   const count = announcesCrash(thrown[0] ?? '') ? 2 : 1;
-  const message = thrown.slice(0, count).join(' ') || 'cause unknown';
+  const message = thrown.slice(0, count).join(' ') || unknownCause;
   return { length: end + 1, message, causes: thrown.slice(count) };
 };
 

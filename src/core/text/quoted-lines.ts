@@ -8,6 +8,13 @@ export const lineBreak = ' ⏎ ';
 /** A story is stored in lines of 160 characters, and a quoted line must fit beside its `⏎`. */
 export const quotedLengthMax = 158;
 
+/** The openings of sentences that quote output. `logOpening` must match those of logs. */
+export const openings = {
+  lastLines: (node: string): string => `Last lines of ${node}:`,
+  sinceThen: (node: string): string => `Since then ${node} logged, rare lines first:`,
+  printed: 'It printed:',
+} as const;
+
 const logOpening = /^(Last lines of \S+|Since then \S+ logged, rare lines first):/;
 
 export const quotesLog = (sentence: string): boolean => logOpening.test(sentence);
@@ -20,7 +27,9 @@ export function quotation(opening: string, lines: readonly string[]): string {
 
 /** Separates a sentence from the lines that it quotes. Most sentences have none. */
 export function splitQuotation(sentence: string): [prose: string, ...quoted: string[]] {
-  const opening = (logOpening.exec(sentence) ?? /^It printed:/.exec(sentence))?.[0];
+  const opening = sentence.startsWith(openings.printed)
+    ? openings.printed
+    : logOpening.exec(sentence)?.[0];
   if (opening === undefined) return sentence.split(lineBreak) as [string, ...string[]];
   const quoted = sentence.slice(opening.length).split(lineBreak);
   return [opening, ...quoted.map((line) => line.trim()).filter(Boolean)];

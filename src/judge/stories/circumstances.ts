@@ -14,6 +14,7 @@ import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
 import { brokenAtNs, tracedEvidence } from '../../core/findings/event-evidence.ts';
 import { isObserved } from '../../core/model/observed.ts';
 import { tookEffectNs } from '../../core/faults/timeline.ts';
+import { isLinkName, linkBetween } from '../../core/model/ids.ts';
 
 export function withCircumstances(
   result: CheckResult,
@@ -136,7 +137,7 @@ function partitionInWords(fault: FaultImpact, nodes: readonly string[]): string 
   if (touched === undefined) return what;
   const groups = groupsLeftBy(fault, nodes);
   if (groups.length >= 2) return `partition ${sidesText(groups)}`;
-  const links = [...touched].filter((name) => name.includes('→'));
+  const links = [...touched].filter((name) => isLinkName(name));
   const isNamed = nodes.length > 0 && links.length > 0 && links.length <= namedLinksMax;
   return isNamed ? `partition of ${links.join(' ')}` : what;
 }
@@ -157,7 +158,7 @@ function groupsOf(nodes: readonly string[], cut: ReadonlySet<string>): string[][
     if (groups.some((group) => group.includes(node))) continue;
     const group = [node];
     const isNext = (from: string) => (to: string) =>
-      !group.includes(to) && !(cut.has(`${from}→${to}`) && cut.has(`${to}→${from}`));
+      !group.includes(to) && !(cut.has(linkBetween(from, to)) && cut.has(linkBetween(to, from)));
     // A breadth-first search: the loop also visits the members that it appends.
     for (const member of group) group.push(...nodes.filter(isNext(member)));
     groups.push(nodes.filter((each) => group.includes(each)));

@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { fields } from '../../core/data/fields.ts';
 import { eachEntry, marksIn } from '../../core/history/entry-columns.ts';
 import { isNemesis } from '../../core/history/entry.ts';
-import { quotation, quotedLengthMax } from '../../core/text/quoted-lines.ts';
+import { openings, quotation, quotedLengthMax } from '../../core/text/quoted-lines.ts';
 import type { CheckInput } from '../../core/seams/checker.ts';
 import { nsPerMs } from '../../core/time.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
@@ -48,7 +48,7 @@ export function lastLines({ type, entries }: Finding, { history, logs }: CheckIn
     .filter((text, i, all) => /\p{L}/u.test(text) && !isFiller(text, all[i - 1] ?? ''))
     .slice(-linesMax)
     .map((text) => shortened(text, quotedLengthMax));
-  return lines.length === 0 ? [] : [quotation(`Last lines of ${node}:`, lines)];
+  return lines.length === 0 ? [] : [quotation(openings.lastLines(node), lines)];
 }
 
 /**

@@ -7,8 +7,9 @@ import type { CheckInput, NodeLog } from '../../core/seams/checker.ts';
 import { offsetText } from '../../core/text/duration.ts';
 import { compactRecord, type LoggedRecord, logRecordsOf } from '../../core/text/log-records.ts';
 import { rareLines } from '../../core/text/rare-lines.ts';
-import { quotation, quotedLengthMax } from '../../core/text/quoted-lines.ts';
+import { openings, quotation, quotedLengthMax } from '../../core/text/quoted-lines.ts';
 import { shortened } from '../../core/text/visible-text.ts';
+import { hostsInName } from '../../core/model/ids.ts';
 import { faultInWords } from './circumstances.ts';
 import type { Occurrence } from './occurrence.ts';
 
@@ -33,13 +34,13 @@ export function sinceLastFault(
   const name = point === undefined ? faultInWords(fault, nodes) : `a crash ${point}`;
   return [
     `The last fault of ${node} was ${name}, started ${offsetText(fault.fromNs, toNs)}.`,
-    quotation(`Since then ${node} logged, rare lines first:`, lines),
+    quotation(openings.sinceThen(node), lines),
   ];
 }
 
 /** `touched` has nodes, and links such as `n1→n2`. */
 const touches = ({ touched }: FaultImpact, node: string): boolean =>
-  touched?.values().some((name) => name.split('→').includes(node)) ?? false;
+  touched?.values().some((name) => hostsInName(name).includes(node)) ?? false;
 
 /** One line for each of the rarest messages between two true times. */
 function rarestLines(logs: readonly NodeLog[], fromNs: number, toNs: number): string[] {

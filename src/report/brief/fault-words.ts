@@ -5,6 +5,7 @@ import { groupsAmong, namesIn, sidesOf } from '../../core/faults/fault-aim.ts';
 import { effectText } from '../../core/faults/fault-effect.ts';
 import { nemesisTraitsOf } from '../../core/faults/nemesis-traits.ts';
 import type { Fault } from '../../core/faults/timeline.ts';
+import { hostsInName } from '../../core/model/ids.ts';
 import { briefTime } from './model.ts';
 import { effectsOfFault } from './suspect-faults.ts';
 
@@ -124,7 +125,7 @@ function partitionWords(fault: Fault): string {
 function linksText(links: readonly string[]): string {
   const all = new Set(links);
   const joined = links.map((link) => {
-    const ends = link.split('→');
+    const ends = hostsInName(link);
     return all.has(ends.toReversed().join('→')) ? ends.toSorted().join('↔') : link;
   });
   return [...new Set(joined)].join(', ');

@@ -16,6 +16,7 @@ import { unfinishedCheck } from '../../core/findings/unfinished-check.ts';
 import { isPlainCommand } from '../../core/text/shell-quoting.ts';
 import { describeTraffic, type ShownEndpoint, shownEndpoints } from './endpoints.ts';
 import { isIntentNote } from '../../core/findings/effect-notes.ts';
+import { actionOfRequestId, subjectParts } from '../../core/model/subject-name.ts';
 
 /** The details of a finding of `dsp explore`. */
 export interface ShownTrial {
@@ -130,13 +131,9 @@ export function shownExploration(verdict: VerdictFile): ShownExploration | undef
     resultsWorstFirst.find((result) => resultKeys.has(`${result} ${subject}`));
   // A pair has not passed if one of its requests could not be tested.
   const isInconclusive = (subject: string): boolean =>
-    subject
-      .split('+')
-      .some((id) =>
-        notes.some(
-          (note) => note.type === 'writes-nothing' && note.title === id.replace(/\.\d+$/, ''),
-        ),
-      );
+    subjectParts(subject).some((id) =>
+      notes.some((note) => note.type === 'writes-nothing' && note.title === actionOfRequestId(id)),
+    );
   const withoutTrial = new Set(untested.map(({ subject }) => subject));
   const subjects: ShownSubject[] = [
     ...coverage

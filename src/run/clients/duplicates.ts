@@ -5,6 +5,7 @@ import { seededRandom } from '../../core/random.ts';
 import type { Client, Completion } from '../../core/seams/client.ts';
 import type { OperationSpec } from '../../core/seams/generator.ts';
 import type { ClientFaults, DuplicateMode } from '../../core/seams/nemesis.ts';
+import { type Duplicate, printRequestLine } from '../../core/history/request-line.ts';
 
 /** The share of idempotent actions that are duplicated during a fault. */
 const duplicatedShare = 0.5;
@@ -39,7 +40,7 @@ export function duplicatesOf(
     requestsDuplicated: () => duplicatedCount,
     wrap(client, open) {
       /** Set if the current operation was duplicated, so that `requests` can list the copy too. */
-      let second: { readonly secondClient: Client; readonly label: string } | undefined;
+      let second: { readonly secondClient: Client; readonly duplicate: Duplicate } | undefined;
       return {
         get node() {
           return client.node!;
@@ -53,11 +54,13 @@ export function duplicatesOf(
         requests() {
           const first = client.requests?.() ?? [];
           if (second === undefined) return first;
-          const { secondClient, label } = second;
+          const { secondClient, duplicate } = second;
           const repeated = secondClient.requests?.() ?? [];
           return [
             ...first,
-            ...(repeated.length > 0 ? repeated.map((each) => `${label}: ${each}`) : [label]),
+            ...(repeated.length > 0 ? repeated : ['']).map((request) =>
+              printRequestLine({ request, duplicate }),
+            ),
           ];
         },
         async invoke(operation, signal) {
@@ -73,7 +76,7 @@ export function duplicatesOf(
             if (signal.aborted) return await first;
             second = {
               secondClient,
-              label: `again ${plan.isLater ? 'afterwards' : 'at once'} at ${plan.node}`,
+              duplicate: { when: plan.isLater ? 'afterwards' : 'at once', node: plan.node },
             };
             duplicatedCount += 1;
             return mergeCompletions(await Promise.all([first, send(secondClient)]));

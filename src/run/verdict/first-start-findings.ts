@@ -14,6 +14,7 @@ import { gradeOf } from '../../core/findings/grades.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { type Entry, phaseProcess } from '../../core/history/entry.ts';
 import type { Plan } from '../../core/model/plan.ts';
+import { onceOnlyGroups } from '../../core/model/sweep.ts';
 import { affectedDisk } from '../../judge/stories/disk-faults.ts';
 import { singleStepCommand } from '../plan/test-command.ts';
 import {
@@ -50,7 +51,7 @@ export const firstStartResults = (
       id,
       fault: `${moment}-${call}`,
       target: files,
-      group: 'first start',
+      group: onceOnlyGroups.firstStart,
       ...outcomeOf(crashes, reached, finding),
       requests: 0,
       failed: 0,

@@ -33,6 +33,7 @@ import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { isUserScenario, namesUserScenario, sweepScenario } from '../../core/model/scenarios.ts';
 import { breachTypes, sweepName } from '../../core/model/sweep.ts';
+import { inStep } from '../../core/findings/story-repeats.ts';
 import type { Outline } from '../../judge/outline.ts';
 import type { SweepFacts, VerdictFile } from '../../store/verdict-file.ts';
 import { isBranch } from '../plan/sweep-settings.ts';
@@ -145,7 +146,7 @@ function slowRecoveryWarnings(span: StepSpan): Finding[] {
   if (slow === undefined) return [];
   const { id } = span;
   const nodes = slow.nodes.join(', ') || 'the system';
-  const summary = `in step ${id}, ${nodes} took ${slow.seconds.toFixed(1)} s to recover`;
+  const summary = inStep(id, `${nodes} took ${slow.seconds.toFixed(1)} s to recover`);
   return [
     {
       type: 'slow-recovery',
@@ -180,7 +181,10 @@ function hangWarnings({ marks, steps }: Outline): Finding[] {
     const { timedOut } = steps[index]!;
     if (timedOut === 0 || !instantFaults.has(fault) || ended?.recoverySeconds === undefined)
       return [];
-    const summary = `in step ${id}, ${counted(timedOut, 'action')} got no response in time, although the fault delays nothing: a timeout may be missing`;
+    const summary = inStep(
+      id,
+      `${counted(timedOut, 'action')} got no response in time, although the fault delays nothing: a timeout may be missing`,
+    );
     const finding = { type: 'no-response', summary, title: id, step: id, entries: [] };
     return Object.assign(finding, gradeOf({ harm: 'none' }));
   });
@@ -193,7 +197,7 @@ function withStepNames(check: CheckResult): CheckResult {
   const withStepName = (finding: Finding, text: string): string => {
     const { step, kind, warning } = finding;
     if (step === undefined || (kind === 'note' && !warning)) return text;
-    if (!isCalm({ id: step })) return `in step ${step}, ${text}`;
+    if (!isCalm({ id: step })) return inStep(step, text);
     // Remove the checker's own words for the same fact, so that it is not stated twice.
     return `without any fault, ${text.replace(/^without any fault, | with no fault on their path| after healing/, '')}`;
   };

@@ -5,6 +5,10 @@ import { readLaunches, type RecordedLaunch } from '../../store/launches.ts';
 
 const digestLength = 12;
 
+// Verdict files store the parts, and `buildDifferences` tells their kinds apart by these markers.
+const commitPrefix = 'commit ';
+const digestInfix = ' sha256:';
+
 /** Such as `commit 1a2b…`, `version 3.5.4` and `server.py sha256:9f86d081884c`. Sorted. */
 export function testedBuildOf(folder: string, plan: Plan): string[] {
   const launches = topologyOf(plan).nodes.flatMap((node) => readLaunches(folder, node));
@@ -13,10 +17,10 @@ export function testedBuildOf(folder: string, plan: Plan): string[] {
 }
 
 const partsOf = ({ commit, version, digests }: RecordedLaunch): string[] => [
-  ...(commit ? [`commit ${commit}`] : []),
+  ...(commit ? [commitPrefix + commit] : []),
   ...(version ? [`version ${version}`] : []),
   ...Object.entries(digests).map(
-    ([name, digest]) => `${name} sha256:${digest.slice(0, digestLength)}`,
+    ([name, digest]) => name + digestInfix + digest.slice(0, digestLength),
   ),
 ];
 
@@ -27,8 +31,8 @@ const partsOf = ({ commit, version, digests }: RecordedLaunch): string[] => [
 export function buildDifferences(builds: readonly (readonly string[])[]): string[] {
   const haveCommits = builds.every((build) => build.some(isCommit));
   return [...new Set(builds.flat())]
-    .filter((part) => (haveCommits ? !part.includes(' sha256:') : !isCommit(part)))
+    .filter((part) => (haveCommits ? !part.includes(digestInfix) : !isCommit(part)))
     .filter((part) => builds.some((build) => !build.includes(part)));
 }
 
-const isCommit = (part: string): boolean => part.startsWith('commit ');
+const isCommit = (part: string): boolean => part.startsWith(commitPrefix);

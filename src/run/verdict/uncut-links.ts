@@ -6,7 +6,7 @@ import { faultTimeline } from '../../core/faults/timeline.ts';
 import { notTested } from '../../core/findings/effect-notes.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { phaseProcess, type Entry } from '../../core/history/entry.ts';
-import { clientsHost } from '../../core/model/ids.ts';
+import { clientsHost, hostsInName } from '../../core/model/ids.ts';
 import { linksUsed } from '../../core/model/seen-traffic.ts';
 
 /** The note's details have all of them. */
@@ -20,7 +20,7 @@ export function cutLinksIn(marks: readonly Entry[]): ReadonlySet<string> {
       family === 'succession' ? cutInTerms(start.completion?.value) : (evidence.cut ?? []),
     );
   // A cut of the clients does not test the nodes as a cluster.
-  return new Set(cuts.filter((link) => !link.split('→').includes(clientsHost)));
+  return new Set(cuts.filter((link) => !hostsInName(link).includes(clientsHost)));
 }
 
 /** The evidence of a succession has a partition for each leader. */

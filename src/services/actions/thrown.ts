@@ -14,6 +14,7 @@ import { redactor } from '../../redaction/current.ts';
 import { isOperationError } from '../../core/seams/client.ts';
 import { shown } from '../../core/text/shown.ts';
 import { shortened } from '../../core/text/visible-text.ts';
+import { printComparison } from '../../core/model/assertion-text.ts';
 import { SqlError } from './sql.ts';
 
 /**
@@ -28,7 +29,7 @@ export function failedAssertionOf(thrown: unknown): FailedAssertion | undefined 
     error['generatedMessage'] === true &&
     /^(deep)?(strict)?equal$/i.test(String(error['operator']));
   const message = isComparison
-    ? `expected ${shown(expected)}, got ${shown(actual)}`
+    ? printComparison({ expected: shown(expected), got: shown(actual) })
     : oneLine(String(error['message']));
   const numbersInMessage = error['generatedMessage'] === true ? [] : numbersIn(message);
   const rejected: readonly unknown[] = Array.isArray(actual) ? actual : [actual];

@@ -7,6 +7,7 @@ import { bareName } from '../../../checkers/explore/names.ts';
 import { isServiceCall } from '../../wire/protocols/registry.ts';
 import { type DatabaseSchema, statementAccess } from './footprint.ts';
 import { isAcceptedInSurvey, type SurveyedRequest } from './survey.ts';
+import { receiverOfUnreadLink } from '../../core/model/exchange.ts';
 
 type BlindSpot = readonly [type: string, why: string];
 
@@ -59,9 +60,6 @@ export function blindSpotsOf(
   return spots;
 }
 
-/** `api → broker (an unknown protocol)` gives `broker`. */
-const receiverOf = (link: string): string => link.split(' ')[2]!;
-
 /**
  * Whether an unread link only carries messages to workers: a request has used its receiver and no
  * other unread one, and a worker has then written without any poll or callback. Any other link may
@@ -70,8 +68,8 @@ const receiverOf = (link: string): string => link.split(' ')[2]!;
 export const isLinkToBroker = (link: string, requests: readonly SurveyedRequest[]): boolean =>
   requests.some(({ unreadLinks, work }) => {
     const jobs = work?.statements.filter(({ actor }) => actor === undefined) ?? [];
-    const receivers = new Set(unreadLinks.map(receiverOf));
-    const isOnlyReceiver = receivers.size === 1 && receivers.has(receiverOf(link));
+    const receivers = new Set(unreadLinks.map(receiverOfUnreadLink));
+    const isOnlyReceiver = receivers.size === 1 && receivers.has(receiverOfUnreadLink(link));
     const isPushed = !jobs.some(({ isPoll, isCallback }) => isPoll ?? isCallback);
     return isOnlyReceiver && isPushed && jobs.some((job) => statementAccess(job).kind === 'write');
   });

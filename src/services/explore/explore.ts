@@ -18,6 +18,7 @@ import {
 import type { ServiceTimer } from '../../core/seams/statement-scheduler.ts';
 import { TimeLimitReached } from '../../core/model/time-limit.ts';
 import { clockMs } from '../../core/time.ts';
+import { splitSubjectSuffix } from '../../core/model/subject-name.ts';
 import { ActionSource } from './action-source.ts';
 import { isLinkToBroker } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
@@ -313,7 +314,7 @@ class Explorer {
   /** Records why a subject cannot pass, once for each type of cause. */
   #markInconclusive(subject: string, type: string, why: string): void {
     const isGap = isQuotaSubject(subject) && isQuotaGap(type) && !this.#context.settings.only;
-    if (isGap) this.#quotas?.addGap(subject.slice(0, subject.lastIndexOf('+')), why);
+    if (isGap) this.#quotas?.addGap(splitSubjectSuffix(subject)[0], why);
     if (isGap || this.#source.excuses(type))
       this.#excused.set(subject, this.#excused.get(subject) ?? why);
     else this.#markUnexcused(subject, type, why);

@@ -5,6 +5,7 @@
 import { createHash } from 'node:crypto';
 import { usageError } from '../../core/errors.ts';
 import { type ExploreSettings, isQuotaSubject } from '../../core/model/explore.ts';
+import { actionOfRequestId, subjectName, subjectParts } from '../../core/model/subject-name.ts';
 import { canConflict, type DatabaseSchema, footprintOf } from './footprint.ts';
 import type { Preparer } from './request-preparer.ts';
 import { isAcceptedInSurvey, type SurveyedRequest } from './survey.ts';
@@ -27,7 +28,7 @@ export const plannedSubjectOf = (
   requests: readonly SurveyedRequest[],
   isDuplicate = false,
 ): PlannedSubject => ({
-  id: requests.map(({ id }, actor) => (isDuplicate && actor > 0 ? duplicate : id)).join('+'),
+  id: subjectName(requests.map(({ id }, actor) => (isDuplicate && actor > 0 ? duplicate : id))),
   requests,
   isDuplicate,
 });
@@ -52,8 +53,8 @@ export function planSubjects(
   // regression test does that, and must still run if the fix has removed the conflict.
   const isPair = (a: SurveyedRequest, b: SurveyedRequest): boolean =>
     canConflict(footprints.get(a)!, footprints.get(b)!) ||
-    only.includes(`${a.id}+${b.id}`) ||
-    only.includes(`${b.id}+${a.id}`);
+    only.includes(subjectName([a.id, b.id])) ||
+    only.includes(subjectName([b.id, a.id]));
   const pairs = writers.flatMap((a, index) =>
     writers
       .slice(index + 1)
@@ -113,7 +114,7 @@ export const withSubstitutes = (
 
 /** Whether a pattern of `--only`, such as `checkout.3+buy`, mentions the action. */
 export const namesAction = (pattern: string, action: string): boolean =>
-  pattern.split('+').some((name) => name === action || name.replace(/\.\d+$/, '') === action);
+  subjectParts(pattern).some((name) => name === action || actionOfRequestId(name) === action);
 
 export const isInShard = (id: string, { shard }: ExploreSettings): boolean =>
   shard === undefined || shardOf(id, shard.count) === shard.index;
@@ -133,7 +134,7 @@ function matches(pattern: string, subject: PlannedSubject): boolean {
       ? name === duplicate
       : name === requests[actor]!.id || name === requests[actor]!.action;
   if (pattern === subject.id) return true;
-  const names = pattern.split('+');
+  const names = subjectParts(pattern);
   if (names.length !== requests.length) return false;
   return names.every(namesActor) || names.toReversed().every(namesActor);
 }

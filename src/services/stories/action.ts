@@ -7,6 +7,7 @@ import { eachEntry } from '../../core/history/entry-columns.ts';
 import { type Entry, type History, isClient, type Key } from '../../core/history/entry.ts';
 import { actionFindings } from '../../core/findings/sequence.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
+import { parseRequestLine, type RequestLine } from '../../core/history/request-line.ts';
 import { completionOfInvocation } from '../../judge/stories/circumstances.ts';
 
 export interface RecordedAction {
@@ -81,7 +82,7 @@ function actionAt(invoke: Entry | void, history: History): RecordedAction | unde
   if (invoke?.type !== 'invoke' || !isClient(invoke.process)) return undefined;
   if (typeof invoke.value !== 'number') return undefined;
   const completion = completionOfInvocation(invoke, history);
-  const requests = completion?.requests ?? [];
+  const lines = (completion?.requests ?? []).map(parseRequestLine);
   return {
     invoke,
     id: invoke.value,
@@ -90,32 +91,26 @@ function actionAt(invoke: Entry | void, history: History): RecordedAction | unde
     client: `client ${invoke.process}`,
     node: completion?.node ?? invoke.node,
     outcome: completion?.type === 'ok' || completion?.type === 'fail' ? completion.type : 'info',
-    requests: requests.filter((line) => !copyPattern.test(line)).map(requestOf),
-    copy: copyIn(requests),
+    requests: lines.filter(({ duplicate }) => duplicate === undefined).map(requestOf),
+    copy: copyIn(lines),
     fromNs: invoke.timeNs,
     toNs: (completion ?? invoke).timeNs,
   };
 }
 
-function requestOf(line: string): Request {
-  const [, text = line, result = ''] = /^(.*) → (.*)$/s.exec(line) ?? [];
-  return { text, result };
-}
+const requestOf = ({ request, reply = '' }: RequestLine): Request => ({
+  text: request,
+  result: reply,
+});
 
 /** Whether the request got an HTTP response. */
 export const hasStatus = ({ result }: Request): boolean => /^\d/.test(result);
 
-/**
- * The history's line for a duplicate: `again at once at api-2: POST /orders → 201`. It captures
- * when it was sent, the node and the request.
- */
-const copyPattern = /^again (at once|afterwards) at ([^\s:]+)(?:: (.*))?$/s;
-
-function copyIn(lines: readonly string[]): DuplicateRequest | undefined {
-  const found = lines.map((line) => copyPattern.exec(line)).filter((each) => each !== null);
-  if (found.length === 0) return undefined;
-  const [, when = '', node] = found[0]!;
-  return { when, node, requests: found.flatMap((each) => each[3] ?? []).map(requestOf) };
+function copyIn(lines: readonly RequestLine[]): DuplicateRequest | undefined {
+  const copies = lines.filter(({ duplicate }) => duplicate !== undefined);
+  const duplicate = copies[0]?.duplicate;
+  const requests = copies.filter(({ request }) => request !== '').map(requestOf);
+  return duplicate && { ...duplicate, requests };
 }
 
 export const outcomeWords = {

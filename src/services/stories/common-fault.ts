@@ -18,7 +18,7 @@ import { durationText } from '../../core/text/duration.ts';
 import { fields } from '../../core/data/fields.ts';
 import { eachEntry, marksIn } from '../../core/history/entry-columns.ts';
 import { actionsIn, type PerformedAction } from '../../core/history/performed-actions.ts';
-import { clientsHost } from '../../core/model/ids.ts';
+import { clientsHost, hostsInName } from '../../core/model/ids.ts';
 import { grouped } from '../../core/text/numbers.ts';
 import { nsPerMs } from '../../core/time.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
@@ -272,7 +272,7 @@ function kindsOf(
   }
   // Another instance may have taken the action's work from a queue, so its faults count too.
   return [...(faultHit.touched ?? [])].flatMap((touched) => {
-    const hosts = touched.split('→');
+    const hosts = hostsInName(touched);
     const kind = `${faultHit.family} ${hosts.map(roleOf).join(' ')}`;
     return hosts.every((host) => path.has(host)) ? [`own ${kind}`, kind] : [kind];
   });

@@ -6,7 +6,7 @@ import { type FaultImpact, faultImpactsIn } from '../../../checkers/availability
 import { type Firing, firingsIn } from '../../core/model/assertions.ts';
 import { marksIn } from '../../core/history/entry-columns.ts';
 import type { PerformedAction } from '../../core/history/performed-actions.ts';
-import { clientsHost } from '../../core/model/ids.ts';
+import { clientsHost, hostsInName } from '../../core/model/ids.ts';
 import { lostRepliesIn, type LostReply } from '../../core/faults/lost-replies.ts';
 import { present } from '../../core/data/present.ts';
 import { type RecordedShutdown, shutdownsIn } from '../../core/faults/restarts.ts';
@@ -155,7 +155,7 @@ export function hostsOnPath(
 export function isOn({ connection, touched }: FaultHit, path: ReadonlySet<string>): boolean {
   const isOnPath = (host: string): boolean => host === clientsHost || path.has(host);
   if (connection !== undefined) return isOnPath(connection.from) && isOnPath(connection.to);
-  return touched === undefined || [...touched].some((each) => each.split('→').every(isOnPath));
+  return touched === undefined || [...touched].some((each) => hostsInName(each).every(isOnPath));
 }
 
 export const overlaps = (faultHit: FaultHit, fromNs: number, toNs: number): boolean =>

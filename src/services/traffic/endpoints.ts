@@ -4,6 +4,7 @@
  */
 import { hash } from 'node:crypto';
 import { fields } from '../../core/data/fields.ts';
+import { subjectParts } from '../../core/model/subject-name.ts';
 import { isGraphQlQuery } from './rpc-bodies.ts';
 import { jsonOfBody } from './json-body.ts';
 import { headerOf, type TrafficRequest } from './messages.ts';
@@ -160,4 +161,4 @@ export const withoutVariants = (subject: string): string =>
 
 /** The endpoints that the subjects of `--only` mention. */
 export const endpointsIn = (subjects: readonly string[]): string[] =>
-  subjects.flatMap((subject) => withoutVariants(subject).split('+'));
+  subjects.flatMap((subject) => subjectParts(withoutVariants(subject)));

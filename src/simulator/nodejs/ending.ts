@@ -5,6 +5,7 @@
 import type { EventEmitter } from 'node:events';
 import { inspect } from 'node:util';
 import { DspError } from '../../core/errors.ts';
+import { notSimulated } from './refusal-error.ts';
 import type { OnUncaught } from '../process/node-process.ts';
 
 /** Thrown by `process.exit`, which never returns. The node is dead then, so nothing handles it. */
@@ -58,7 +59,7 @@ export function endingOf(process: EndingProcess, spec: EndingSpec) {
     // ends the run. Loaders wrap that error, as a cause or in their own message, so its whole text
     // is searched.
     const addOn = refusedAddOns().find((description) =>
-      inspect(thrown, { depth: causesMax }).includes(`${description} is not simulated`),
+      inspect(thrown, { depth: causesMax }).includes(notSimulated(description)),
     );
     if (addOn !== undefined) return refuse(addOn);
     try {

@@ -34,9 +34,12 @@ const workarounds: readonly (readonly [RegExp, string])[] = [
 export const workaroundFor = (feature: string): string | undefined =>
   workarounds.find(([pattern]) => pattern.test(feature))?.[1];
 
+/** An uncaught error is searched for this, because loaders keep only the message of a refusal. */
+export const notSimulated = (feature: string): string => `${feature} is not simulated`;
+
 /** Call this while the refused call is on the stack, because the message names its location. */
 export function refusalError(feature: string, prefix = ''): DspError {
   const workaround = workaroundFor(feature);
   const hint = workaround === undefined ? insteadHint : `${workaround}; or ${insteadHint}`;
-  return usageError(`${prefix}${feature} is not simulated${userCallSite()}`, hint);
+  return usageError(`${prefix}${notSimulated(feature)}${userCallSite()}`, hint);
 }

@@ -3,6 +3,7 @@ import { isReplicated } from '../../../nemeses/roles.ts';
 import { awaitCheckpoint } from '../context/waits.ts';
 import { defineStep } from '../define-step.ts';
 import { isJoint, survivesOneLoss } from '../planner/system.ts';
+import { onceOnlyGroups } from '../../core/model/sweep.ts';
 
 export const restarts = defineStep({
   name: 'restart',
@@ -60,7 +61,7 @@ export const upgrades = defineStep({
     page: 'docs/reference/faults.md#a-rolling-upgrade',
   },
   target: 'all',
-  group: 'versions',
+  group: onceOnlyGroups.versions,
   columns: 'faults',
   condition: 'a write is accepted when every node runs the next version',
   faults: [

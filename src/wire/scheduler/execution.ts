@@ -23,6 +23,7 @@ import type {
   RecordedTraffic,
 } from '../../core/seams/statement-scheduler.ts';
 import { type Clock, clockMs, nsPerMs } from '../../core/time.ts';
+import { printUnreadLink } from '../../core/model/exchange.ts';
 import { isBlockingPop } from '../taps/consumers.ts';
 import type { ErrorDecision, OpenExchange } from '../taps/policy.ts';
 import type { Chunk } from '../taps/tap.ts';
@@ -205,7 +206,7 @@ export class ScheduledExecution {
     // A process that starts opens all its connections, whether the requests need them or not.
     const isRestarted = this.kill?.hasFired === true && this.kill.heldNode === tap.link.from;
     if (tap.unreadReason && !isRestarted)
-      this.#unreadLinks.add(`${tap.link.from} → ${tap.link.to} (${tap.unreadReason})`);
+      this.#unreadLinks.add(printUnreadLink(tap.link, tap.unreadReason));
     for (const decoded of decodedStatements)
       recorder.track(channel, decoded, this.#armed?.failure.statement);
     // A chunk with a description (`brief`) but no statement is something like a login on a new

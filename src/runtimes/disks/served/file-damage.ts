@@ -7,6 +7,7 @@ import { matchesGlob } from 'node:path';
 import { firstWhere } from '../../../core/data/sorted.ts';
 import type { Random } from '../../../core/random.ts';
 import type { DamageRequest } from '../../../core/seams/host-faults.ts';
+import { printFlippedBit, printTruncation } from '../../../core/faults/damage-text.ts';
 import type { FileTree } from '../model/file-tree.ts';
 import type { SimulatedFile } from '../model/file.ts';
 import { sectorBytes } from '../model/file-bytes.ts';
@@ -44,13 +45,13 @@ export class FileDamage {
     const { path, file, bit } = drawn;
     if (truncates !== true) {
       file.flipBit(bit);
-      return `bit ${bit} of ${path}`;
+      return printFlippedBit(bit, path);
     }
     const length = Math.floor(bit / 8);
     const tail = new Uint8Array(file.slice(length, file.size - length));
     file.truncate(length);
     file.sync();
-    const description = `${path} cut to ${length} bytes`;
+    const description = printTruncation(path, length);
     this.#truncations.push({ file, length, tail, description });
     return description;
   }

@@ -16,6 +16,11 @@ import {
 } from '../../../core/model/explore.ts';
 import { commandLine } from '../../../core/text/shell-quoting.ts';
 import { nsPerMs, sleep } from '../../../core/time.ts';
+import {
+  hasSubjectSuffix,
+  splitSubjectSuffix,
+  subjectName,
+} from '../../../core/model/subject-name.ts';
 import { combineWork } from '../background-work.ts';
 import { describeStrayCrash } from '../blind-spots.ts';
 import type { SharedExploration } from '../pass.ts';
@@ -61,7 +66,8 @@ export class QuotaSearch {
       (each) => each.changesRows && !each.isEndless && isAcceptedInSurvey(each),
     );
     // One shard has all quotas of a request, so that no other repeats the search.
-    const isOwn = ({ id }: SurveyedRequest) => isInShard(`${id}+at-quota`, context.settings);
+    const isOwn = ({ id }: SurveyedRequest) =>
+      isInShard(subjectName([id, 'at-quota']), context.settings);
     const subjects: PlannedSubject[] = [];
     for (const request of writers) {
       const isNamed = context.settings.only?.some((pattern) => namesQuota(pattern, request));
@@ -84,9 +90,9 @@ export class QuotaSearch {
   #requireNamed(subjects: readonly PlannedSubject[], elsewhere: readonly SurveyedRequest[]): void {
     const { context, markInconclusive } = this.#shared;
     for (const pattern of context.settings.only?.filter(isQuotaSubject) ?? []) {
-      const suffix = pattern.slice(pattern.lastIndexOf('+'));
+      const [, suffix] = splitSubjectSuffix(pattern);
       const raced = subjects
-        .filter(({ id }) => id.endsWith(suffix))
+        .filter(({ id }) => hasSubjectSuffix(id, suffix))
         .map(({ requests }) => requests[0]!);
       if ([...raced, ...elsewhere].some((request) => namesQuota(pattern, request))) continue;
       const why = `no such quota of up to ${quotaMaxOf(context.settings)} could be raced`;
@@ -157,7 +163,7 @@ export class QuotaSearch {
       quotaPreparer.isSticky = !(await this.#attempt(request, () =>
         quotaPreparer.withPreparedRequests(request, knowsSession),
       ));
-    const id = `${request.id}+${afterFirst}`;
+    const id = subjectName([request.id, afterFirst]);
     return [{ id, requests: [request, request], isDuplicate: false, quotaPreparer }];
   }
 
@@ -165,7 +171,7 @@ export class QuotaSearch {
   #isRateLimited({ id }: SurveyedRequest, { allowed, stop }: QuotaCount, suffix: string): boolean {
     if (typeof stop !== 'object' || stop.status !== tooManyRequests) return false;
     if (this.#shared.context.settings.only !== undefined) return false;
-    const flag = commandLine(['--only', `${id}+${suffix}`]);
+    const flag = commandLine(['--only', subjectName([id, suffix])]);
     this.addGap(id, `the 429 after ${allowed} is taken for a rate limit; ${flag} races it`);
     return true;
   }
@@ -178,7 +184,7 @@ export class QuotaSearch {
   ): Promise<PlannedSubject | undefined> {
     const { context, markInconclusive } = this.#shared;
     const { suffix, isOneClient } = preparer.series;
-    const id = `${request.id}+${suffix}`;
+    const id = subjectName([request.id, suffix]);
     const work = combineWork(request.work ? [request.work, request.work] : []);
     const setup = { quietMs: request.quietMs, work };
     const result = await preparer.withPreparedRequests(setup, async (prepared) => {
@@ -235,7 +241,7 @@ export const isQuotaGap = (type: string): boolean =>
 
 /** An action's name stands for all its requests. */
 const namesQuota = (pattern: string, { id, action }: SurveyedRequest): boolean =>
-  isQuotaSubject(pattern) && [id, action].includes(pattern.slice(0, pattern.lastIndexOf('+')));
+  isQuotaSubject(pattern) && [id, action].includes(splitSubjectSuffix(pattern)[0]);
 
 /** A second request that is ignored or gets a 500 has met an upsert or a unique index. */
 function mayBeQuota({ allowed, stop }: QuotaCount): boolean {

@@ -17,6 +17,11 @@ import { nearestHint } from '../../../core/text/nearest.ts';
 import type { ResolvedPlan } from '../../../run/plan/resolved-plan.ts';
 import { readsLinks } from '../../../run/plan/wire-options.ts';
 import { isQuotaSubject } from '../../../core/model/explore.ts';
+import {
+  actionOfRequestId,
+  hasSubjectSuffix,
+  subjectParts,
+} from '../../../core/model/subject-name.ts';
 
 /** A made-up address to pass to a role's `url` function, to see what kind of URL it builds. */
 const sampleAddress = { host: 'node.invalid', port: 1 };
@@ -124,10 +129,9 @@ function hasOwnUrl(role: Role): boolean {
  */
 function validateSubject(id: string, actions: readonly string[]): void {
   const isKnown = (part: string): boolean =>
-    actions.includes(part) || actions.includes(part.replace(/\.\d+$/, ''));
-  const hasSuffix = id.endsWith('+duplicate') || isQuotaSubject(id);
-  const unknown = id
-    .split('+')
+    actions.includes(part) || actions.includes(actionOfRequestId(part));
+  const hasSuffix = hasSubjectSuffix(id, 'duplicate') || isQuotaSubject(id);
+  const unknown = subjectParts(id)
     .slice(0, hasSuffix ? -1 : undefined)
     .find((part) => !isKnown(part));
   if (unknown !== undefined && !actions.some((name) => name.includes('+')))

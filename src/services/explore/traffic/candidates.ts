@@ -7,6 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { bareName } from '../../../../checkers/explore/names.ts';
 import type { RowChange } from '../../../core/model/explore.ts';
 import type { ResponseShape } from '../../../core/model/traffic.ts';
+import { subjectName } from '../../../core/model/subject-name.ts';
 import type { JsonObject } from '../../traffic/json-body.ts';
 import type { TrafficRequest } from '../../traffic/messages.ts';
 import type { DatabaseSchema } from '../footprint.ts';
@@ -55,7 +56,8 @@ export const effectOf = (rows: readonly RowChange[]): string => {
   return [...new Set(rows.map((row) => `${verbOf(row)} ${row.table}`))].toSorted().join(' ');
 };
 
-export const pairNameOf = (one: string, other: string): string => [one, other].toSorted().join('+');
+export const pairNameOf = (one: string, other: string): string =>
+  subjectName([one, other].toSorted());
 
 export class Candidates {
   /** By endpoint and effect, the first and the latest request. One may be impossible to repeat. */

@@ -6,6 +6,7 @@
 import { plural } from '../../../core/findings/explore.ts';
 import type { TrafficCoverage } from '../../../core/model/explore.ts';
 import type { ServiceTimer } from '../../../core/seams/statement-scheduler.ts';
+import { subjectParts } from '../../../core/model/subject-name.ts';
 import { withoutVariants } from '../../traffic/endpoints.ts';
 import { blindSpotsOf, isLinkToBroker } from '../blind-spots.ts';
 import type { ExploreContext } from '../context.ts';
@@ -130,7 +131,7 @@ export class TrafficSource implements RequestSource {
   ): Promise<void> {
     const { only, depth } = this.#context.settings;
     const variants = this.#variantsOf(groups, idle.schema);
-    const isSelected = only?.some((each) => withoutVariants(each).split('+').includes(endpoint));
+    const isSelected = only?.some((each) => subjectParts(withoutVariants(each)).includes(endpoint));
     if (isSelected === false) {
       if (variants.some(([effect]) => effect !== ''))
         this.#unsurveyed.set(endpoint, 'left out by --only');

@@ -7,6 +7,7 @@ import { type Overlap, overlapRanks } from './overlaps.ts';
 import type { PairPlan, PairProposal } from './pair-plan.ts';
 import type { PairFinder } from './pairs.ts';
 import { failureSubjectsOf } from './shared-writes.ts';
+import { subjectName } from '../../../core/model/subject-name.ts';
 
 /** `only` has the patterns of `--only`. */
 export async function planTrafficSubjects(
@@ -20,8 +21,8 @@ export async function planTrafficSubjects(
   const usual = surveyed.filter(({ id, action }) => id === action);
   const writers = surveyed.filter(hasComparedEffect);
   const usualWriters = new Map(usual.filter(hasComparedEffect).map((each) => [each.id, each]));
-  const isNamed = ([one, other]: readonly string[]): boolean =>
-    only.includes(`${one}+${other}`) || only.includes(`${other}+${one}`);
+  const isNamed = (pair: readonly string[]): boolean =>
+    only.includes(subjectName(pair)) || only.includes(subjectName(pair.toReversed()));
 
   function proposeMoved([id, overlaps]: [string, Overlap[]]): PairProposal[] {
     const best = overlaps[0]!;
@@ -43,7 +44,7 @@ export async function planTrafficSubjects(
   }
 
   const edits = await plan.add(
-    usual.map((own) => ({ id: `${own.id}+fields`, search: finder.fields(own) })),
+    usual.map((own) => ({ id: subjectName([own.id, 'fields']), search: finder.fields(own) })),
   );
   const overlaps = Map.groupBy(finder.overlaps(usual), (each) => pairNameOf(...endpointsOf(each)));
   const pairs = await plan.add([

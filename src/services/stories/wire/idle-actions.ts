@@ -22,6 +22,7 @@ import { actionsIn, type PerformedAction } from '../../../core/history/performed
 import { sweepMarks } from '../../../core/history/sweep-spans.ts';
 import { isServiceCall } from '../../../wire/protocols/registry.ts';
 import type { WireLog } from '../../../core/model/exchange.ts';
+import { parseRequestLine } from '../../../core/history/request-line.ts';
 import { statementsOf } from './statement.ts';
 import { isRequest } from './traffic.ts';
 
@@ -68,7 +69,7 @@ export function idleActionsOf(
   const isMeantToWrite = (run: PerformedAction): boolean =>
     run.outcome === 'ok' &&
     mayHaveWritten(run) &&
-    run.requests.some((line) => !graphQlLine.test(line));
+    run.requests.some((line) => !graphQlRequest.test(parseRequestLine(line).request));
   const byAction = Map.groupBy(performed.filter(isMeantToWrite), ({ action }) => action);
   return [...byAction.values()].filter((runs) => {
     const others = performed.filter(({ action }) => action !== runs[0]!.action);
@@ -83,7 +84,7 @@ export function idleActionsOf(
 }
 
 /** `http.graphql` adds the name of the field after the path. */
-const graphQlLine = /graphql|^POST \S+ \S+ →/i;
+const graphQlRequest = /graphql|^POST \S+ \S+$/i;
 
 function findingOf(runs: readonly PerformedAction[]): Finding {
   const { action, requests, index } = runs.at(-1)!;

@@ -7,7 +7,7 @@ import {
   type SurvivableDamage,
 } from '../../../core/faults/disk-damage.ts';
 import { parsePlainId, stepName } from '../../../core/model/step-id.ts';
-import { eachFile, largestFile } from '../../../core/model/sweep.ts';
+import { eachFile, largestFile, onceOnlyGroups } from '../../../core/model/sweep.ts';
 import type { RoleNodes } from '../../../core/model/topology.ts';
 import { sweepSurvives } from '../../../run/plan/sweep-settings.ts';
 import { promotionFaults } from '../../audit/promotion.ts';
@@ -26,7 +26,7 @@ const killOfOne = { family: 'kill', target: 'follower' };
 const common = (name: SurvivableDamage) =>
   ({
     name,
-    group: 'damaged disks',
+    group: onceOnlyGroups.damagedDisks,
     optionalFaults: promotionFaults,
     appliesTo: (role, { resolved }) =>
       role.external !== true &&

@@ -3,6 +3,7 @@ import { constants } from 'node:fs';
 import type { FileKind, KindDamage } from '../../../../core/faults/disk-damage.ts';
 import { filePatternOf, matchesFilePattern } from '../../../../core/faults/file-pattern.ts';
 import type { Random } from '../../../../core/random.ts';
+import { printTruncation } from '../../../../core/faults/damage-text.ts';
 import type { FileInode, FolderInode } from '../../model/inodes.ts';
 import { resizeFile } from '../file-changes.ts';
 import type { Volume } from '../volume.ts';
@@ -54,7 +55,7 @@ export function damageKind(volume: Volume, damage: KindDamage, random: Random): 
     if (removes) volume.change(folder.attributes.modifiedMs, { folder, name, inode: undefined });
     else resizeFile(volume, inode, position);
     volume.settle();
-    return removes ? `${path} removed` : `${path} cut to ${position} bytes`;
+    return removes ? `${path} removed` : printTruncation(path, position);
   }
   return undefined;
 }
