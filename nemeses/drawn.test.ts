@@ -71,7 +71,10 @@ describe.each(['partition', 'kill', 'pause'] as const)('the first %s', (family) 
 
   test('is drawn like the others where the plan does not ask for the leader', () => {
     const drawnFirst = new Set(seeds.map((seed) => aimOf(faults(seed, {}, false)[0])));
-    expect([...drawnFirst].filter((aim) => !aims.includes(aim!)).length).toBeGreaterThan(2);
+    const others = [...drawnFirst].filter((aim) => !aims.includes(aim!));
+    // A first partition must still separate nodes.
+    if (family === 'partition') expect(others.toSorted()).toEqual(['halves', 'one']);
+    else expect(others.length).toBeGreaterThan(2);
   });
 
   test('keeps to an option that leaves out the leader', () => {

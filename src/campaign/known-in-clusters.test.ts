@@ -93,7 +93,10 @@ test('a step that no cluster ran fails the gate', () => {
 test('a violation in one cluster does not hide that another could not be judged', () => {
   const first = { ran: ['kill'], checks: [failed('queue', 'lost', 'kill')] };
   const second = { ran: ['pause', 'restart'], checks: [queue(unknown('budget'))] };
-  expect(fingerprints(first, second)).toEqual(['invalid queue lost', 'unknown queue budget']);
+  expect(fingerprints(first, second)).toEqual([
+    'invalid queue lost [after kill]',
+    'unknown queue budget',
+  ]);
 });
 
 test('a queue that a crash left undrained counts only if steps had passed before it', () => {
@@ -141,7 +144,11 @@ test('a crash in one cluster does not explain a hang in another', () => {
     { ran: ['pause', 'restart'], checks: [outage('restart')] },
   ];
   const line = 'invalid availability not-recovered';
-  expect(fingerprints(...turns)).toEqual([crashLine, `${line} after a crash`, line]);
+  expect(fingerprints(...turns)).toEqual([
+    crashLine,
+    `${line} after a crash`,
+    `${line} [after kill]`,
+  ]);
   expect(merged(...turns).findings).toHaveLength(3);
 });
 

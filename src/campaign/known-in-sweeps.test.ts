@@ -110,8 +110,9 @@ describe('a lost write behind stale reads', () => {
 
   test('is not excused by them', async () => {
     const { gate, groups } = campaignWith(await judged(entries), 'stale read');
-    expect(gate).toMatchObject({ failing: [lineOf('lost write')], known: [lineOf('stale read')] });
-    expect(groups[0]!.fingerprint).toBe(lineOf('lost write'));
+    const lost = lineOf('lost write [after kill]');
+    expect(gate).toMatchObject({ failing: [lost], known: [lineOf('stale read')] });
+    expect(groups[0]!.fingerprint).toBe(lost);
   });
 
   test('comes first if they are known, with the step that revealed it', async () => {
@@ -131,7 +132,7 @@ describe('a lost write behind stale reads', () => {
 test('the line "contradiction" excuses no other kind of violation', async () => {
   const run = await judged([calm, step('kill', read('x', 7))]);
   expect(campaignWith(run, 'contradiction').gate!.failing).toEqual(
-    ['stale read', 'impossible read'].map(lineOf),
+    ['stale read', 'impossible read [after kill]'].map(lineOf),
   );
 });
 

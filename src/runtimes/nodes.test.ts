@@ -75,11 +75,12 @@ describe('starting all nodes', () => {
       await using nodes = nodesOn(stage);
       const starting = nodes.startAll(never);
       await vi.waitUntil(() => stage.launched.length === 3);
-      writeFileSync(join(nodeFolder(folder, n2), 'stderr.log'), 'no disk today\n');
+      // After most other errors, a member is started again.
+      writeFileSync(join(nodeFolder(folder, n2), 'stderr.log'), 'already in use\n');
       stage.launched.find(({ node }) => node === n2)!.end('exit code 3');
       await expect(starting).rejects.toMatchObject({
         code: 'environment',
-        message: 'node n2 exited during startup: exit code 3, after logging "no disk today"',
+        message: 'node n2 exited during startup: exit code 3, after logging "already in use"',
       });
       expect(stage.alive()).toEqual([n1, n3]);
     }
@@ -92,8 +93,8 @@ describe('starting all nodes', () => {
     await using nodes = nodesOn(stage, {}, { status });
     const starting = nodes.startAll(never);
     await vi.waitUntil(() => stage.launched.length === 3);
-    stage.launched[0]!.end('exit code 1');
-    await expect(starting).rejects.toThrow(/exited during startup: exit code 1/);
+    stage.launched[0]!.end('SIGSEGV');
+    await expect(starting).rejects.toThrow(/exited during startup: SIGSEGV/);
   });
 
   test('checks `canBeSetUp` before the set-up, and the status afterwards', async () => {
