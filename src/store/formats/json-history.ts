@@ -65,8 +65,13 @@ function readObject(scan: Scan): RawOperation {
   const written = text.slice(from, scan.at);
   // Most operations have nothing that looks like a comment or a trailing comma.
   const isStrict = !/\/[/*]|,\s*[\]}]/.test(written);
-  const json = isStrict ? written : stripJsonComments(written, { trailingCommas: true });
-  return parseOperation(json, source, line);
+  return parseOperation(isStrict ? written : strictJson(written), source, line);
+}
+
+/** The library would also take the comma of `[,]` for a trailing one, where a value is missing. */
+function strictJson(written: string): string {
+  const structure = stripJsonComments(written).replaceAll(/"(?:\\.|[^"\\])*"/g, '""');
+  return stripJsonComments(written, { trailingCommas: !/[[{]\s*,/.test(structure) });
 }
 
 /** Parses one object; throws a `data` error with file and line. */
