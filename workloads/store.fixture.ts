@@ -102,7 +102,7 @@ async function performedOn(
       ),
   );
   record({ process: phaseProcess, type: 'info', f: 'final-reads', value: null });
-  await perform(eachThread(workload.finalReads(context, [...keys])), 400);
+  await perform(eachThread(workload.finalReads(context, [...keys])), 900);
   return entries;
 }
 
