@@ -117,5 +117,5 @@ test.for([
   const { exitCode, stdout } = await sweep(`${gossip} --only kill:all ${flag}`.trim());
   expect(exitCode, stdout).toBe(0);
   const history = readFileSync(join(folder, 'latest/history.jsonl'), 'utf8');
-  expect(history).toContain(`"agreeWithinSeconds":${seconds},`);
+  expect(history).toContain(`"agreeWithinSeconds":${seconds}}`);
 });
