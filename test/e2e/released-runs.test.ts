@@ -2,7 +2,15 @@
  * What released versions recorded opens today: every command that reads runs or campaigns takes
  * theirs, and judges them as they were judged then.
  */
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  globSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -76,8 +84,9 @@ for (const release of releases)
     test('a damaged history gives the report a notice', { tags: 'full' }, async () => {
       const copy = join(folder, `damaged-${release}`);
       cpSync(runsOf(folder, release)[0]!, copy, { recursive: true });
-      const history = join(copy, 'history.jsonl');
-      writeFileSync(history, readFileSync(history, 'utf8').split('\n').with(5, '{').join('\n'));
+      // The report of a sweep reads the history of the cluster that failed.
+      for (const history of globSync(join(copy, '**/history.jsonl')))
+        writeFileSync(history, readFileSync(history, 'utf8').split('\n').with(5, '{').join('\n'));
       await dsp(['report', copy]);
       expect(noticesOf(copy)).toEqual([expect.stringContaining('history')]);
     });
