@@ -73,7 +73,7 @@ describe.each(['partition', 'kill', 'pause'] as const)('the first %s', (family) 
     const drawnFirst = new Set(seeds.map((seed) => aimOf(faults(seed, {}, false)[0])));
     const others = [...drawnFirst].filter((aim) => !aims.includes(aim!));
     // A first partition must still separate nodes.
-    if (family === 'partition') expect(others.toSorted()).toEqual(['halves', 'one']);
+    if (family === 'partition') expect(new Set(others)).toEqual(new Set(['halves', 'one']));
     else expect(others.length).toBeGreaterThan(2);
   });
 
