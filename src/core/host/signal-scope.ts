@@ -1,7 +1,8 @@
 /**
  * Keeps a program from signalling any process but its descendants, with Landlock's signal scope;
- * see landlock(7). Unlike a pid namespace, that needs no privileges, adds no process, and leaves
- * pid files meaningful outside. Perl makes the system calls, which no common tool offers.
+ * see landlock(7). Older kernels get seccomp filters, which protect only the existing processes.
+ * Unlike a pid namespace, neither needs privileges or an extra process, and pid files stay
+ * meaningful outside. Perl makes the system calls, which no common tool offers.
  */
 import type { Invocation, Variables } from './confinement.ts';
 import { runSync } from './processes.ts';

@@ -3,8 +3,7 @@
  * mode test the cluster, collects the last evidence and marks the history as complete. The phases
  * of a random run and of a sweep are in `under-faults.ts`.
  *
- * One `await` more or less can reorder a simulated run, and so break the replay of recorded ones.
- * That is why steps which a simulation skips are not awaited at all.
+ * One `await` more or less can reorder a simulated run, and so change what a pinned seed finds.
  */
 import { unlinkedRole } from '../../../checkers/availability/failover.ts';
 import { notSettled } from '../../../checkers/availability/settlement.ts';
